@@ -1,5 +1,5 @@
 import { text as streamText } from "node:stream/consumers";
-import type { Locator, Page, Route } from "playwright-core";
+import type { Locator, Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
 import { dropFile, dropFiles } from "../../scripts/support/browser.ts";
 import { raft } from "../../src/labs/raft/index.ts";
@@ -9,11 +9,11 @@ import { testRows } from "../support/deep.ts";
 import { published } from "../support/scenarios.ts";
 import { unfinishedDump } from "../support/unfinished_zab.ts";
 import { overflowsWindow, violations } from "./axe.ts";
-import { recordTexts, settled } from "./page_clock.ts";
+import { copiedBy, recordTexts, settled } from "./page_clock.ts";
 import { ORACLE, open } from "./pages.ts";
 
 const textOf = (part: Locator): Promise<string> => part.innerText();
-const verdict = (page: Page) => page.locator(".verdict");
+const verdict = (page: Page) => page.locator(".result .verdict");
 const bytes = (content: string) => new TextEncoder().encode(content);
 const coloursOf = (page: Page, parts: string) =>
   page
@@ -103,8 +103,8 @@ describe("two files", () => {
     await page.getByRole("heading", { name: "Growth is rounded in another place" }).waitFor();
     await expect.poll(() => textOf(page.locator(".current"))).toContain("b.bin\n251 00 fb");
     await expect.poll(() => textOf(page.locator(".tree"))).toContain("pear (2)");
-    // The page may only ask for its scripts and the list of labs.
-    expect(requests.filter((url) => !/\/assets\/|\/v1\/labs$/.test(url))).toEqual([]);
+    // The page may only ask for its scripts.
+    expect(requests.filter((url) => !url.includes("/assets/"))).toEqual([]);
     expect(await violations(page)).toEqual([]);
 
     await page.waitForFunction(() => location.hash.includes("files="));
@@ -365,16 +365,18 @@ enums: { mode: { 1: steady, 2: blinking } }`;
       "new/3.bin": WRONG,
     });
     const difference = "new/2.bin, byte 7 (0x07) is 0xfb, expected 0xfa";
-    await page.getByRole("heading", { name: "right and new: 3 pairs, 2 differ" }).waitFor();
+    await page
+      .getByRole("heading", { name: "MISMATCH right and new: 3 pairs, 2 differ" })
+      .waitFor();
     await expect
-      .poll(() => page.locator(".folders td").allInnerTexts())
+      .poll(() => page.locator(".overall td").allInnerTexts())
       .toEqual([difference, "is only in new", "the same"]);
     await said(page, `MISMATCH ${difference}`);
     expect(await violations(page)).toEqual([]);
     await dropFiles(page, {
       "t.ksy": bytes("meta: {id: t}\nseq: [{id: cells, type: u1, repeat: eos}]"),
     });
-    await page.locator(".folders td").first().getByText("cells[7]").waitFor();
+    await page.locator(".overall td").first().getByText("cells[7]").waitFor();
     await page.getByRole("button", { name: "1.bin" }).click();
     await said(page, "MATCH new/1.bin: all 11 bytes agree");
 
@@ -456,36 +458,6 @@ enums: { mode: { 1: steady, 2: blinking } }`;
     expect((await shown()).some(isEarly)).toBe(true);
   });
 
-  test("can be a recorded dump from the oracle and a new one", { tags: "deep" }, async () => {
-    const page = await open("#verify");
-    const answers: Record<string, object | string | Buffer> = {
-      "/v1/labs": { labs: [{ id: "orchard", kind: "recorded", scenarios: ["old/spring"] }] },
-      "/v1/labs/orchard": { layout_files: ["layout.ksy", "../common/tree.ksy"] },
-      "/v1/labs/orchard/expected": Buffer.from(RIGHT),
-      "layout.ksy": LAYOUT,
-      "../common/tree.ksy": TREE,
-    };
-    await page.route("**/v1/lab*/**", (route) => answer(route));
-    await page.route("**/v1/lab*", (route) => answer(route));
-    const answer = async (route: Route): Promise<void> => {
-      const { pathname, searchParams } = new URL(route.request().url());
-      const body = answers[searchParams.get("path") ?? pathname];
-      const isPlain = typeof body === "string" || body instanceof Buffer;
-      await route.fulfill({ body: isPlain ? body : JSON.stringify(body) });
-    };
-    await page.evaluate(() => {
-      location.hash = "#compare";
-    });
-    await page.getByLabel("Or compare with a recorded dump").selectOption("orchard/old/spring");
-    await page.getByText("spring.bin, 11 bytes").waitFor();
-    expect(await violations(page)).toEqual([]);
-    await dropFile(page, "b.bin", WRONG);
-    await said(page, "MISMATCH b.bin, byte 7: trees[1].height is 251, expected 250");
-    answers["/v1/labs/orchard"] = { options: [{ name: "ignore", value: "0..10" }] };
-    await page.getByLabel("Or compare with a recorded dump").selectOption("orchard/old/spring");
-    await said(page, "MATCH b.bin: nothing was compared: every value is ignored");
-  });
-
   test("from the example give a verdict and a hint, and axe finds nothing", {
     tags: "deep",
   }, async () => {
@@ -526,6 +498,30 @@ enums: { mode: { 1: steady, 2: blinking } }`;
     });
     await page.getByText("These files are too large for a link").waitFor();
   });
+});
+
+test("three files that agree within a tolerance say so, and a click right after typing counts", async () => {
+  const page = await openCompare();
+  const json = (x: string) => bytes(`{"x":${x}}`);
+  await dropFiles(page, { "a.json": json("1.0"), "b.json": json("1.0"), "c.json": json("1.4") });
+  await page.locator(".overall .verdict.mismatch").waitFor();
+  await page.locator(".pair summary").click();
+  const copyAfterTyping = async (tolerance: string, name: string) => {
+    await page.getByLabel("Tolerance").fill(tolerance);
+    return copiedBy(page.getByRole("button", { name }));
+  };
+  expect(await copyAfterTyping("abs=0.5", "Copy as text")).toMatch(
+    /^MATCH .*byte for byte.*\n +compared with --tolerance abs=0.5\n$/,
+  );
+  expect(await textOf(page.getByLabel("Active options"))).toContain("Tolerance: abs=0.5");
+  expect(await violations(page)).toEqual([]);
+  await page.reload();
+  await page.locator(".pair summary").click();
+  await page.getByText("This overall result comes from the link").waitFor();
+  const other = await open(new URL(await copyAfterTyping("abs=0.1", "Copy link")).hash);
+  await page.getByText("The link's overall result doesn't apply").waitFor();
+  await other.locator(".result .verdict.mismatch").waitFor();
+  expect(await textOf(other.getByLabel("Active options"))).toContain("abs=0.1");
 });
 
 test("inserted bytes are reported once, and a changed line has both its texts", {

@@ -152,11 +152,19 @@ describe("from the verdict to the run", () => {
     tags: "deep",
   }, async () => {
     const page = await open("#explore?lab=raft&scenario=K02&bug=vote-ignores-log");
-    const name = "With this bug, the run stays wrong from tick 1275 on";
+    const name = "The bug takes lasting effect in tick 1275";
     await page.getByRole("heading", { name }).waitFor();
     await expect.poll(() => tickIn(page)).toBe("1275");
     await side(page, "The correct run").locator("mark", { hasText: "granted false" }).waitFor();
     await side(page, "With the bug").locator("mark", { hasText: "granted true" }).waitFor();
+  });
+
+  test.each([
+    ["C", "epochs-swapped", "the final dump is correct, but the dump after tick 4 is wrong"],
+    ["C", "payload-nul", "the run is correct in this scenario"],
+  ])("in %s with %s, the heading says that %s", async (id, bug, name) => {
+    const page = await open(`#explore?lab=zab&scenario=${id}&bug=${bug}`);
+    await page.getByRole("heading", { name }).waitFor();
   });
 
   test("a mutation's id and our code are hidden until the details are expanded", {
@@ -284,7 +292,7 @@ describe("from the verdict to the run", () => {
     await expect.poll(() => tickIn(page)).toBe(String(tick));
   });
 
-  test("the web UI says that the run is correct if only its dump is wrong", {
+  test("the web UI shows both dumps if a bug only changes how they are written", {
     tags: "deep",
   }, async () => {
     const bugs = (await (await fetch(`${ORACLE}/v1/labs/zab/bugs`)).json()) as {
@@ -292,7 +300,7 @@ describe("from the verdict to the run", () => {
     };
     const bug = bugs.bugs.find(({ kind, is_observable }) => kind === "encoding" && is_observable);
     const page = await open(`#explore?lab=zab&scenario=A&bug=${bug?.id}`);
-    await page.getByRole("heading", { name: "but its dump is written differently" }).waitFor();
+    await page.getByRole("heading", { name: "the dump is written differently" }).waitFor();
     await page.locator(".panes .differs").first().waitFor();
     const response = await fetch(`${ORACLE}/v1/labs/zab/expected?scenario=A&format=dump`);
     const dump = new Uint8Array(await response.arrayBuffer());

@@ -3,6 +3,7 @@ import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { dropFile } from "../../scripts/support/browser.ts";
 import { kv } from "../../src/labs/kv/index.ts";
+import { zab } from "../../src/labs/zab/index.ts";
 import { overflowsWindow, violations } from "./axe.ts";
 import { copiedBy } from "./page_clock.ts";
 import { ORACLE, open } from "./pages.ts";
@@ -109,4 +110,30 @@ test("an unfinished edit loses no click, focus or Back", async () => {
   await page.goBack();
   await expect.poll(() => field.inputValue()).toBe("400");
   expect(page.url()).toContain("after=400");
+});
+
+test("after an edit on the home page, Copy stays and copies the new hash", async () => {
+  const page = await open();
+  const box = page.getByLabel("Paste your flags");
+  await box.fill("--scenario A");
+  const copy = page.getByRole("button", { name: "Copy the expected hash" });
+  const button = await copy.elementHandle();
+  await box.fill("--scenario B");
+  expect(await copiedBy(copy)).toBe(zab.scenarios[1].sha256);
+  expect(await button.evaluate(({ isConnected }) => isConnected)).toBe(true);
+});
+
+test("the file button keeps a click that commits an edit and so moves the button", async () => {
+  const page = await open("#verify?lab=zab&seed=1&nodes=3&rounds=100&proposals=1");
+  await page.locator(".expected-hash").waitFor();
+  await page.getByLabel("nodes").fill("many");
+  const button = page.locator(".dropzone .file");
+  await button.hover({ position: { x: 9, y: 2 } });
+  const before = await button.boundingBox();
+  const chooser = page.waitForEvent("filechooser");
+  await page.mouse.down();
+  await page.locator(".faulty").waitFor();
+  expect(await button.boundingBox()).not.toEqual(before);
+  await page.mouse.up();
+  await chooser;
 });

@@ -6,8 +6,8 @@ import { windowOf } from "../../src/labs/trace/window.ts";
 import { diagram as drawn } from "../../src/report/runs/diagram.ts";
 import { testRows } from "../support/deep.ts";
 import { violations } from "./axe.ts";
-import { advancePlayback, countLongTimers, settled } from "./page_clock.ts";
-import { ORACLE, open as openPage } from "./pages.ts";
+import { advancePlayback, copiedBy, countLongTimers, settled } from "./page_clock.ts";
+import { context, ORACLE, open as openPage } from "./pages.ts";
 
 async function open(fragment: string): Promise<Page> {
   const page = await openPage(fragment);
@@ -673,4 +673,33 @@ test("a link to a byte shows it in the dump of its tick", { tags: "deep" }, asyn
   expect(await violations(page)).toEqual([]);
   await page.getByRole("button", { name: "Hide the bytes" }).click();
   await place.waitFor({ state: "detached" });
+});
+
+test("Back closes a node's menu, and Copy link has the tick that was just typed", async () => {
+  const page = await open("#explore?lab=zab&scenario=A");
+  await page.getByLabel("Scenario").selectOption("B");
+  await page
+    .locator(".stage")
+    .getByRole("button", { name: /^node 4\b/i })
+    .click();
+  await page.locator(".node-menu").waitFor();
+  await page.goBack();
+  await page.getByText(findLab("zab").scenarios[0].sha256).waitFor();
+  expect(await page.locator(".node-menu").count()).toBe(0);
+  await page.getByLabel("Go to tick").fill("500");
+  expect(await copiedBy(page.getByRole("button", { name: "Copy link" }))).toMatch(/=A&tick=500$/);
+});
+
+test("an error in a view shows a message, and the other tabs still work", async () => {
+  const page = await context.newPage();
+  await page.addInitScript(() => {
+    // Only Explore asks for the window's width in this way.
+    const { matchMedia } = window;
+    window.matchMedia = (query) => (query.includes("max-width") ? null : matchMedia(query));
+  });
+  await page.goto(`${ORACLE}/#explore?lab=zab&scenario=A`);
+  await page.getByRole("alert").getByText("A bug in Assay broke this view").waitFor();
+  await page.getByRole("link", { name: "Compare", exact: true }).click();
+  await page.getByText("Choose file A").waitFor();
+  expect(await page.getByRole("alert").count()).toBe(0);
 });

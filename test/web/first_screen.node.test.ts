@@ -496,21 +496,15 @@ test("a dump that identifies no scenario gets no verdict until the user names on
   await page.getByText(/^Runbook: .*row ".*: /i).waitFor();
 });
 
-test("a dump is checked against its own lab, and a match asks for all scenarios", {
+test("another lab's dump fails the stated run, which offers its own, and a match asks for all scenarios", {
   tags: "deep",
 }, async () => {
   const page = await open("#verify?lab=zab&scenario=A");
   await dropFile(page, "dump.bin", dumpWith(published(raft, "B")));
-  await page.getByText("Recognised: Raft, scenario B").waitFor();
-  await expect
-    .poll(() => seen(page.locator(".verdict")))
-    .toBe(
-      `MATCH Your dump is the expected dump of scenario B: all 1927 bytes agree. ${RECOGNISED_SCENARIO}`,
-    );
-  const announced = page.locator(".verify > [aria-live]");
-  expect(await seen(announced)).toBe(
-    `Match. Your dump is the expected dump of scenario B: all 1927 bytes agree. ${RECOGNISED_SCENARIO}`,
-  );
+  await page.locator(".verdict.mismatch").waitFor();
+  await page.getByRole("button", { name: "Verify against Raft, scenario B" }).click();
+  await page.locator(".verdict.match").waitFor();
+  expect(await seen(page.locator(".verify > [aria-live]"))).toMatch(/^Match. .* 1927 bytes agree/);
   expect(await page.locator(".panes").count()).toBe(0);
   expect(await violations(page)).toEqual([]);
   await page.getByRole("button", { name: "Show the bytes" }).click();

@@ -75,6 +75,7 @@ describe("the served index", () => {
     ["timeout", "/docs/reference/passing#trouble-messages"],
     ["segfault", "/docs/reference/passing#trouble-messages"],
     ["trailing newline", "/docs/reference/passing#trouble-messages"],
+    ["json schema test suite", "/docs/json_suites#run-a-conformance-suite"],
     ["protobuf xylophone", "/docs/reference/formats#protobuf"],
   ])("for %s, ranks %s among the first three", (query, url) => {
     const urls = search(query).map(({ entry }) => entry.url);
@@ -189,4 +190,12 @@ testRows(1, [
     expect(await overflowsWindow(page)).toBe(false);
     expect(await violations(page)).toEqual([]);
   }
+});
+
+test("a missing page has the manual's style and its search", async () => {
+  const page = await context.newPage();
+  expect((await page.goto(`${ORACLE}/docs/nothing`))?.status()).toBe(404);
+  await page.getByRole("heading", { name: "Page not found" }).waitFor();
+  expect(await page.evaluate(() => getComputedStyle(document.body).margin)).toBe("0px");
+  await searchFor(page, "heal");
 });

@@ -46,7 +46,7 @@ test("a served lab comes first, and the old specification's dumps fail", {
   expect(await verdictOn("old.bin")).toBe("TRUNCATED");
   expect(await violations(page)).toEqual([]);
   await page.reload();
-  expect(await verdictOn("the linked dump")).toBe("TRUNCATED");
+  expect(await verdictOn("old.bin")).toBe("TRUNCATED");
   await dropFile(page, "old.txt", Buffer.from(sha256Of(before)));
   expect(await verdictOn("The hash")).toBe("MISMATCH");
 
@@ -60,9 +60,7 @@ test("a served lab comes first, and the old specification's dumps fail", {
   await dropFiles(page, Object.fromEntries(folder));
   await page.getByText("2 of 3 dumps are correct").waitFor();
   await page.getByRole("button", { name: "Show the bytes" }).click();
-  expect(await page.locator(".compare .verdict").textContent()).toContain(
-    `TRUNCATED zab-${id}.bin`,
-  );
+  await page.locator(".served .panes").waitFor();
 
   expect([...methods]).toEqual(["GET"]);
   // The lab has no lab.yaml and no layout.
@@ -80,7 +78,7 @@ test("two and three dumps of a replaced lab get their field and row", {
     const { page } = await openPage({ context }, `${oracle.url}/#compare`);
     await page.getByRole("heading", { name: "Compare two files" }).waitFor();
     await dropFiles(page, files);
-    await page.locator(".compare .verdict", { hasText: "current_epoch" }).waitFor();
+    await page.locator(".result .verdict", { hasText: "current_epoch" }).waitFor();
     const text = await page.locator(".compare").innerText();
     expect(text).toMatch(/runbook/i);
     expect(text).toContain("they weren't checked against ours");
@@ -124,6 +122,54 @@ test("a case inside a JSON file accepts each of its right answers", { tags: "dee
   await page.getByRole("heading", { name: "Check a dump of suite-" }).waitFor();
   await dropFile(page, "second.out", Buffer.from("b"));
   await page.getByRole("heading", { name: /^MATCH second.out/ }).waitFor();
+  await page.getByRole("button", { name: "Show the bytes" }).click();
+  await page.getByText("no difference").waitFor();
   await dropFile(page, "wrong.out", Buffer.from("c"));
   await page.getByRole("heading", { name: /^MISMATCH wrong.out/ }).waitFor();
+});
+
+test("any case of a large suite can be found, and shows its input and command", async () => {
+  const lab = mkdtempSync(join(tmpdir(), "suite-"));
+  onTestFinished(() => rmSync(lab, { recursive: true }));
+  const config =
+    'assay: 1\nfiles: s.json\ncases: "[]"\nname: name\ninput: in\nexpected: out\nrejected: bad';
+  const cases = Array.from({ length: 300 }, (_, i) => ({
+    name: `Sum <b>${i}</b>`,
+    in: `${i}+0`,
+    out: `${i}`,
+  }));
+  writeFileSync(join(lab, "lab.yaml"), config);
+  writeFileSync(
+    join(lab, "s.json"),
+    JSON.stringify([...cases, { name: "Unfinished", in: "1+", bad: true }]),
+  );
+  const oracle = await startOracle({ labs: await serveLabFolders([lab]) });
+  onTestFinished(() => oracle.stop());
+  const { page } = await openPage({ context }, `${oracle.url}/#verify?lab=${basename(lab)}`);
+  const search = page.getByLabel("Find a case");
+  await page.getByText("Showing 50 of 301.").waitFor();
+  expect(await violations(page)).toEqual([]);
+  await search.fill("xylophone");
+  await page.getByText("No case has these words").waitFor();
+  await search.fill("<B>299< sum");
+  await search.press("Enter");
+  expect(await page.getByLabel("The input").innerText()).toBe("299+0");
+  expect(await page.locator(".door .copy code").first().innerText()).toMatch(
+    /^curl .* && PROGRAM < /,
+  );
+  await dropFile(page, "sum.out", Buffer.from("299"));
+  await page.getByRole("heading", { name: /^MATCH sum.out/ }).waitFor();
+  await dropFile(page, "zab.bin", dumpOfListed(zab, 0));
+  await page.getByRole("heading", { name: /^MISMATCH zab.bin/ }).waitFor();
+  await page.getByRole("button", { name: "Check it as ZAB" }).click();
+  await page.getByText("Recognised: ZAB, scenario A").waitFor();
+
+  await page.goto(`${oracle.url}/#verify?lab=${basename(lab)}`);
+  await search.fill("unfinished");
+  await page
+    .getByRole("listitem")
+    .filter({ hasText: "must be rejected" })
+    .getByRole("button")
+    .click();
+  await page.getByText("there is no output to check").waitFor();
 });

@@ -19,9 +19,7 @@ export interface LabPreview extends LabIds {
 }
 
 /** A custom lab. The Worker adds these to the HTML, because they aren't known at build time. */
-export interface ServedPreview extends Pick<LabPreview, "id" | "name" | "program"> {
-  /** `command` outputs the final dump, or its hash if the lab stores only hashes. */
-  readonly scenarios: readonly (ScenarioPreview & { readonly command: string })[];
+export interface ServedPreview extends Pick<LabPreview, "id" | "name" | "program" | "scenarios"> {
   /** The id of the built-in lab that this lab was exported from. */
   readonly replaces: string | null;
   readonly suite: string;

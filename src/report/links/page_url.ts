@@ -49,9 +49,9 @@ export interface Subject {
   readonly after: string | null;
 }
 
-/** Creates a subject without a scenario, which selects the lab's first scenario. */
-export function defaultSubject(lab: string): Subject {
-  return { lab, scenario: null, parameters: {}, after: null };
+/** Creates a subject without parameters. Without a scenario, it selects the lab's first one. */
+export function defaultSubject(lab: string, scenario: string | null = null): Subject {
+  return { lab, scenario, parameters: {}, after: null };
 }
 
 export function namesRun({ scenario, parameters }: Subject): boolean {
@@ -148,7 +148,8 @@ export const EMPTY_STATE: PageState = {
 };
 
 /** Serializes a state as a URL fragment, with its `#`. Null values are omitted. */
-export function fragmentOf(state: PageState): string {
+export function fragmentOf(given: Partial<PageState> = {}): string {
+  const state = { ...EMPTY_STATE, ...given };
   const { tab, subject, sha256, dump, dump_b, files, beside, finding, at } = state;
   const { tick, event, from, until, bug, unplugged } = state;
   const pairs: [string, string | null][] = [];
@@ -269,7 +270,7 @@ export function formatOtherDumps(
 }
 
 export function isSameRun(a: Subject | null, b: Subject | null): boolean {
-  const textOf = (subject: Subject | null) => fragmentOf({ ...EMPTY_STATE, subject });
+  const textOf = (subject: Subject | null) => fragmentOf({ subject });
   return textOf(a) === textOf(b);
 }
 

@@ -50,8 +50,8 @@ export async function compareWithBug({ subject, bug, sha256 }: BugInput): Promis
         isWithin: true,
       }),
       first: departure.first,
-      firstWrong: await findFirstWrongSteps(scenario, simulated),
     },
+    firstWrong: await findFirstWrongSteps(scenario, written ?? changed),
     harm: harm && shownHarm(lab, subject, harm),
   };
 }

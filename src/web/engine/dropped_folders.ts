@@ -1,4 +1,3 @@
-import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
 import { pairFolders, planFolders } from "../../exam/folders/compare_folders.ts";
 import { GUESS_CAVEAT } from "../../exam/folders/folder_messages.ts";
@@ -8,6 +7,7 @@ import type { Report } from "../../report/schema.ts";
 import {
   type ComparerInput,
   contextFor,
+  INEXACT,
   PAGE_CONTEXT,
   withLayoutFallback,
 } from "./file_comparer.ts";
@@ -72,18 +72,27 @@ async function compareFolders(
     ...(isOnlyGuessed ? [`all agree, ${GUESS_CAVEAT}`] : []),
     ...(differing > 0 ? [`${differing} ${differing === 1 ? "differs" : "differ"}`] : []),
     ...(uncompared > 0 ? [`${uncompared} not compared`] : []),
-    ...(options.only?.length ? [`comparing only ${joinList(options.only)}`] : []),
-    ...(options.ignore?.length ? [`ignoring ${joinList(options.ignore)}`] : []),
+    ...(verdict === "match" && rows.some(({ finding }) => finding !== SAME) ? [INEXACT] : []),
   ];
+  const listedWrong = rows
+    .filter(({ isMatch }) => !isMatch)
+    .map(({ path, finding, pair }) => (pair ? finding : `${path} ${finding}`));
+  const more = listedWrong.splice(LISTED_FILES).length;
+  const headline = `${a.name} and ${b.name}: ${totals.join(", ")}`;
+  const lines = [headline, ...listedWrong, ...(more > 0 ? [`and ${more} more`] : []), ...notes];
+  const selection = { ignore: options.ignore ?? [], only: options.only ?? [] };
   return {
-    verdict,
-    headline: `${a.name} and ${b.name}: ${totals.join(", ")}`,
+    whole: { verdict, lines, folders: { names: [a.name, b.name], selection } },
     notes,
     rows: rows.toSorted((one, other) => Number(one.isMatch) - Number(other.isMatch)),
   };
 }
 
+/** How many differing files a link or a report names. */
+const LISTED_FILES = 20;
+const SAME = "the same";
+
 function describePair(report: Report): string {
   const isEqual = report.verdict === "match" && report.expected.sha256 === report.actual.sha256;
-  return isEqual ? "the same" : filesSentence(report);
+  return isEqual ? SAME : filesSentence(report);
 }

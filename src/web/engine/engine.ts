@@ -106,6 +106,8 @@ export const HANDLERS = {
 
   verify_served: lazyHandler(async () => (await import("./served_labs.ts")).verifyServedRun),
 
+  served_bytes: lazyHandler(async () => (await import("./served_labs.ts")).alignServedDump),
+
   /** Builds the report without a diagnosis, which is slower. */
   async verify(input: VerifyInput): Promise<VerifyResult> {
     const { report, findings } = await verifyUntil(input, "alignment");
@@ -172,7 +174,7 @@ export const HANDLERS = {
 
   folder_dump: lazyHandler(async () => (await import("./served_labs.ts")).readDroppedFolder),
 
-  expects_folder: lazyHandler(async () => (await import("./served_labs.ts")).mayExpectFolder),
+  expects_folder: lazyHandler(async () => (await import("./served_labs.ts")).expectsFolder),
 
   layout_fits: lazyHandler(async () => (await import("./layout_fit.ts")).doesLayoutFit),
 

@@ -15,6 +15,9 @@ type ContextSettings = Omit<CompareContext, "registry" | "served">;
 /** How the web UI compares a pair of files, unlike the command line. */
 export const PAGE_CONTEXT = { listed: LIMITS.listed_on_page, isUnordered: true, isLenient: true };
 
+/** Qualifies an overall result in which files agree only because of the options. */
+export const INEXACT = "not all matches are byte for byte";
+
 export async function contextFor(
   replacing: ComparerInput["replacing"],
   settings: ContextSettings,

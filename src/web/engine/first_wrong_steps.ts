@@ -1,4 +1,5 @@
 import { WorkLimitError } from "../../base/errors.ts";
+import type { ChangedScenario } from "../../diagnose/effects/changed_scenario.ts";
 import { eventLine, MESSAGE_EVENT_KINDS } from "../../diagnose/events/event_lines.ts";
 import { observeAll } from "../../diagnose/events/events_of_run.ts";
 import { computeDigests } from "../../labs/digests/digests.ts";
@@ -8,13 +9,14 @@ import type { FirstWrongSteps } from "./protocol.ts";
 /** Finds where a changed run's messages and its state first differ from the correct run's. */
 export async function findFirstWrongSteps(
   correct: Scenario,
-  changed: Scenario,
+  { scenario: written, simulated: changed }: ChangedScenario,
 ): Promise<FirstWrongSteps> {
   const steps = Math.min(correct.steps, changed.steps);
-  const state = firstDifference(digestsOf(correct, steps), digestsOf(changed, steps));
+  // A program's digests include a wrong encoding, which `simulated` leaves out.
+  const state = firstDifference(digestsOf(correct, steps), digestsOf(written, steps));
   return {
     state: await state.catch((error) => {
-      if (error instanceof WorkLimitError) return null;
+      if (error instanceof WorkLimitError) return undefined;
       throw error;
     }),
     message: await firstDifference(messagesOf(correct, steps), messagesOf(changed, steps)),

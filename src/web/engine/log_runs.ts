@@ -90,7 +90,7 @@ function indexPublished(
     lab.scenarios.map(({ id, sha256 }) => {
       // Test a custom lab's program by that lab, even if its test has the replaced lab's hashes.
       const owner = labs.find((other) => "replaces" in other && other.replaces === lab.id) ?? lab;
-      const subject = { ...defaultSubject(owner.id), scenario: id };
+      const subject = defaultSubject(owner.id, id);
       const title = `${lab.name}, ${"total" in lab ? "case" : "scenario"} ${id}`;
       const expected = owner.scenarios.find((scenario) => scenario.id === id)?.sha256 ?? null;
       return [sha256, { subject, title, source: "published", expected }] as const;
@@ -143,9 +143,7 @@ async function parseCommands(
 async function findExpected(subject: Subject, labs: readonly Preview[]): Promise<string | null> {
   const lab = labs.find(({ id }) => id === subject.lab);
   if (lab === undefined) return null;
-  const listed = lab.scenarios.find(({ id }) =>
-    isSameRun(subject, { ...defaultSubject(lab.id), scenario: id }),
-  );
+  const listed = lab.scenarios.find(({ id }) => isSameRun(subject, defaultSubject(lab.id, id)));
   if (listed !== undefined || "total" in lab) return listed?.sha256 ?? null;
   return hashOfRun({ subject }).then(({ sha256 }) => sha256, nullIfInvalid);
 }

@@ -46,7 +46,7 @@ function listedMatch(
   bug: string | null,
 ): OtherMatch {
   const title = scenario === null ? name : `${name}, scenario ${scenario.id}`;
-  return { subject: { ...defaultSubject(id), scenario: scenario?.id ?? null }, title, bug };
+  return { subject: defaultSubject(id, scenario?.id ?? null), title, bug };
 }
 
 function matchesOfFinding(scenario: Scenario, { certainty, support }: Finding): OtherMatch[] {

@@ -5,13 +5,15 @@ import {
   recogniseHash,
 } from "../../diagnose/recognition/recognise.ts";
 import { dumpParseError, endsEarly } from "../../dumps/layout/fields.ts";
-import { listedScenarios } from "../../labs/define.ts";
+import { listedScenarios, offeredScenarios } from "../../labs/define.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import { defaultSubject, type Subject } from "../../report/links/page_url.ts";
+import { findCaseNamedBy } from "../model/file_names.ts";
 import type { RecognisedSubject, RunLogFile, SubmittedInput } from "./protocol.ts";
 import { scenarioOfSubject } from "./subject.ts";
 
 interface RecogniseInput extends SubmittedInput {
+  readonly name?: string;
   readonly runLog: Pick<RunLogFile, "of" | "runLog"> | null;
   /** The previously shown run. Digests and event logs often come from that same run. */
   readonly likely: Subject | null;
@@ -27,12 +29,23 @@ export async function recogniseRun(input: RecogniseInput): Promise<RecognisedSub
   );
   return {
     ...rest,
-    subject: { ...defaultSubject(lab.id), scenario: scenario?.id ?? null },
+    subject: defaultSubject(lab.id, scenario?.id ?? null),
     parseError: input.dump && dumpParseError(lab.field_map, input.dump),
     isTruncated: input.dump !== null && endsEarly(lab.field_map, input.dump),
     others: others.map(({ id }) => id),
     possible: possible.map(({ id }) => id),
+    named: await findConflictingRun(input.name ?? "", recognition),
   };
+}
+
+/** Finds the scenario that a file is named after, unless it expects the recognised one's dump. */
+async function findConflictingRun(file: string, { scenario }: Recognition) {
+  const lab = await REGISTRY.find(({ id }) => file.startsWith(`${id}-`))?.load();
+  if (lab === undefined) return undefined;
+  const hashes = new Map(offeredScenarios(lab).map(({ id, sha256 }) => [id, sha256]));
+  const named = findCaseNamedBy(file, [...hashes.keys()], [`${lab.id}-`]);
+  if (named === undefined || hashes.get(named) === scenario?.sha256) return undefined;
+  return defaultSubject(lab.id, named);
 }
 
 async function recogniseSubmission({

@@ -3,7 +3,7 @@ import { utf8Bytes } from "../../base/utf8_bytes.ts";
 import { recogniseLab } from "../../diagnose/recognition/recognise.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import type { LabPreview, ServedPreview } from "../../report/links/lab_previews.ts";
-import { defaultSubject, type Subject } from "../../report/links/page_url.ts";
+import { defaultSubject, fragmentOf, type Subject } from "../../report/links/page_url.ts";
 import type { Paste } from "../model/paste/read_paste.ts";
 import { casesOfCommand, chooseLabForText, labOfCommand } from "../model/run_command.ts";
 import { chooseInLog, type LogDecision } from "./log_choices.ts";
@@ -79,7 +79,7 @@ export async function resolvePaste({
   }
 }
 
-/** Takes the text itself as a dump, if it is one of a custom lab, or an encoded built-in one. */
+/** Takes the text as a custom lab's dump or case name, or as an encoded built-in dump, if it is one. */
 async function readAsDump(
   text: string,
   paste: Paste,
@@ -91,8 +91,13 @@ async function readAsDump(
   if (served.length > 0) {
     const { inspectServedDumps } = await import("./served_labs.ts");
     const run = chosen ?? defaultSubject(lab.id);
-    const { isExpected, sample } = await inspectServedDumps(served, run, bytes);
+    const { isExpected, named, sample } = await inspectServedDumps(served, run, text);
     if (isExpected) return { kind: "dump", subject: null };
+    // A wrong output may be a plain word like a case's name, which must not replace the chosen case.
+    if (named !== null && (chosen === null || text.includes("/"))) {
+      const subject = defaultSubject(lab.id, named);
+      return { kind: "link", fragment: fragmentOf({ subject }) };
+    }
     if ("total" in lab && mayBeCustomDump(text, paste, sample, context)) {
       return { kind: "dump", subject: run };
     }

@@ -147,7 +147,7 @@ function recordedHash({ id, scenarios, total }: ServedPreview, text: string): Ha
   return {
     sha256: firstMatch.sha256,
     run: `${id}, case ${firstMatch.id}: ${firstMatch.flags}`,
-    subject: { ...defaultSubject(id), scenario: firstMatch.id },
+    subject: defaultSubject(id, firstMatch.id),
     query: { scenario: firstMatch.id },
   };
 }

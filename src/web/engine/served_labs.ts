@@ -11,19 +11,23 @@ import {
   expectationOf,
   openCustomLab,
   readGoldenDump,
+  readListedFile,
 } from "../../custom_labs/custom_lab.ts";
 import { LabFileError } from "../../custom_labs/lab_files.ts";
 import { caseOfParameters } from "../../diagnose/served/case_parameters.ts";
 import { type LabWithSource, withSource } from "../../diagnose/served/lab_source.ts";
 import { recogniseServed } from "../../diagnose/served/recognise_served.ts";
+import { compareLabDumps } from "../../engine/custom_labs/check_recorded.ts";
 import { checkServed } from "../../engine/custom_labs/check_served.ts";
+import { labSettings } from "../../engine/custom_labs/lab_settings.ts";
 import { describeEmptyFolder, isJoinedFolder, joinFolder } from "../../engine/files/folder_dump.ts";
+import { idInLab } from "../../labs/parts/suite.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import { defaultSubject, type Subject } from "../../report/links/page_url.ts";
 import type { Report } from "../../report/schema.ts";
 import { findCaseNamedBy } from "../model/file_names.ts";
 import type { Root } from "../model/roots.ts";
-import type { InputFile, RunInput, SetDump } from "./protocol.ts";
+import type { InputFile, RunInput, SetDump, Sides } from "./protocol.ts";
 import { readInputFile } from "./read_file.ts";
 
 /** Jobs for custom labs. They download the lab's files, so the user's dumps stay in the browser. */
@@ -76,11 +80,17 @@ export async function readDroppedFolder({ name, files }: Root): Promise<Uint8Arr
   return finished(joinFolder(read, ({ bytes }) => bytes));
 }
 
-/** Whether a run's expected dump is a folder, or may be one because only its hash is known. */
-export async function mayExpectFolder({ subject }: RunInput): Promise<boolean> {
+/** Whether a lab's dumps are folders, judging by the run's dump, or else by the first non-empty one. */
+export async function expectsFolder({ subject }: RunInput): Promise<boolean> {
   const lab = await openLab(subject.lab);
-  const { dump } = await readGoldenDump(lab, caseOfSubject(lab, subject));
-  return dump.length === 0 || isJoinedFolder(dump);
+  const sample = await sampleDump(lab, subject);
+  return sample !== null && isJoinedFolder(sample);
+}
+
+async function sampleDump(lab: CustomLab, { scenario }: Subject): Promise<Uint8Array | null> {
+  const cases = lab.cases.filter((testCase) => expectationOf(lab, testCase)?.size_bytes);
+  const testCase = cases.find(({ name }) => name === scenario) ?? cases[0];
+  return testCase === undefined ? null : (await readGoldenDump(lab, testCase)).dump;
 }
 
 /** The custom labs to search, and the one that the user has selected, if any. */
@@ -91,11 +101,12 @@ interface LabChoice {
 
 /**
  * Finds the custom lab and case that a submission belongs to. Returns null if there is none. Unless
- * the file `isNamed` after its case, only its content suggests that case.
+ * the file `isNamed` after its case, only its content suggests that case. It may then be `named`
+ * after another one.
  */
 export async function recogniseServedRun(
   input: LabChoice & { readonly submission: InputFile | string },
-): Promise<{ subject: Subject; isNamed: boolean } | null> {
+): Promise<{ subject: Subject; isNamed: boolean; named?: Subject } | null> {
   const labs = await Promise.all(input.labs.map(openLab));
   const { name, bytes } =
     typeof input.submission === "string" ? { name: "", bytes: input.submission } : input.submission;
@@ -107,24 +118,49 @@ export async function recogniseServedRun(
   const lab = selected ?? recognition?.lab;
   if (lab === undefined) return null;
   const named = caseOfFile(lab, name);
-  const scenario = (named ?? recognition?.testCase)?.name ?? null;
-  return { subject: { ...defaultSubject(lab.id), scenario }, isNamed: named !== undefined };
+  const found = recognition?.lab === lab ? recognition.testCase : null;
+  const runOf = (testCase: CustomCase | null) => defaultSubject(lab.id, testCase?.name ?? null);
+  if (named === undefined) return { subject: runOf(found), isNamed: false };
+  const matches = async (testCase: CustomCase) =>
+    (await check(lab, testCase, bytes)).verdict === "match";
+  return found !== null && !(await matches(named)) && (await matches(found))
+    ? { subject: runOf(found), isNamed: false, named: runOf(named) }
+    : { subject: runOf(named), isNamed: true };
 }
 
 /**
- * Finds out whether any case expects exactly these bytes. `sample` is the expected dump of `run`,
- * or of its lab's first case; null unless that is a custom lab's text.
+ * Finds out whether any case expects exactly this text, or has it as its name. `sample` is the
+ * expected dump of `run`, or of its lab's first case; null unless that is a custom lab's text.
  */
-export async function inspectServedDumps(ids: readonly string[], run: Subject, bytes: Uint8Array) {
-  const [labs, sha256] = await Promise.all([openUsableLabs(ids), sha256Hex(bytes)]);
+export async function inspectServedDumps(ids: readonly string[], run: Subject, text: string) {
+  const [labs, sha256] = await Promise.all([openUsableLabs(ids), sha256Hex(utf8Bytes(text))]);
   const isExpected = labs.some((lab) =>
     lab.cases.some((testCase) => expectationOf(lab, testCase)?.sha256 === sha256),
   );
   const lab = labs.find(({ id }) => id === run.lab);
-  const cases = lab?.cases.filter((testCase) => expectationOf(lab, testCase)?.size_bytes) ?? [];
-  const testCase = cases.find(({ name }) => name === run.scenario) ?? cases[0];
-  const sample = lab && testCase ? textIn((await readGoldenDump(lab, testCase)).dump) : null;
-  return { isExpected, sample };
+  const dump = lab && (await sampleDump(lab, run));
+  const names = lab ? [text.trim(), idInLab(lab, text.trim())] : [];
+  const named = lab?.cases.find(({ name }) => names.includes(name))?.name ?? null;
+  return { isExpected, named, sample: dump ? textIn(dump) : null };
+}
+
+/** Aligns a dump with the right answer that its report used. */
+export async function alignServedDump(input: {
+  readonly report: Report;
+  readonly bytes: Uint8Array;
+}): Promise<Sides> {
+  const { report, bytes } = input;
+  const lab = await openLab(report.lab);
+  const testCase = customCase(lab, report.scenario ?? "");
+  const answer = testCase.otherAnswers?.find(({ sha256 }) => sha256 === report.expected.sha256);
+  const expected = answer
+    ? await readListedFile(lab.files, answer)
+    : (await readGoldenDump(lab, testCase)).dump;
+  const name = report.files?.expected ?? "";
+  const settings = { ...(await labSettings(lab)), fileNames: [name, name] as const };
+  const findings = await compareLabDumps([expected, bytes], lab.layout, settings);
+  const { sidesOfFindings } = await import("./compare_files.ts");
+  return sidesOfFindings(findings, lab.layout, report, [...settings.ignoredPaths]);
 }
 
 export async function verifyServedRun(input: {

@@ -13,7 +13,7 @@ export type DroppedRoot = Root & { readonly text: string };
 export type DropKind =
   /** Folders to compare with each other, or files that come with a layout. */
   | { readonly kind: "comparison" }
-  /** The dumps of several scenarios, a folder that is one dump, or else files to compare. */
+  /** The dumps of several scenarios, or else files to compare. */
   | { readonly kind: "several" }
   /** A program's output, the command that ran it, or both. */
   | { readonly kind: "output"; readonly file: File | null; readonly command: string | null };
@@ -23,9 +23,8 @@ export function classify(roots: readonly DroppedRoot[], run: Subject | null, sit
   const folders = roots.filter(({ isFolder }) => isFolder);
   const hasLayout = roots.some(({ isFolder, name }) => !isFolder && /\.ksy$/i.test(name));
   if (folders.length > 1 || hasLayout) return { kind: "comparison" };
-  const isOwnFormat = hasOwnFormat(site, run);
-  if (isOwnFormat && folders.length > 0) return { kind: "several" };
-  const command = isOwnFormat ? undefined : roots.find(({ text }) => labOfCommand(text, site.labs));
+  const isCommand = ({ text }: DroppedRoot) => labOfCommand(text, site.labs);
+  const command = hasOwnFormat(site, run) ? undefined : roots.find(isCommand);
   const files = roots.filter((root) => root !== command).flatMap((root) => root.files);
   if (files.length > 1 || (files.length === 0 && folders.length > 0)) return { kind: "several" };
   return { kind: "output", file: files[0]?.file ?? null, command: command?.text ?? null };
@@ -48,11 +47,10 @@ export function readAs(appearance: Appearance, run: Subject | null, site: Site):
   return isEngineDecision || hasOwnFormat(site, run) ? DUMP : appearance;
 }
 
-/** Whether a dump's magic bytes rule out the lab of `run`. */
-export function isOfOtherLab(dump: Uint8Array, run: Subject, site: Site): boolean {
-  const lab = site.labs.find((candidate) => startsWithMagic(dump, candidate));
-  if (lab === undefined || hasOwnFormat(site, run)) return false;
-  return lab.id !== (customLabOf(site, run)?.replaces ?? run.lab);
+/** The built-in lab that a dump's magic bytes belong to, unless it is that of `run`. */
+export function otherLabOf(dump: Uint8Array, run: Subject, site: Site): LabPreview | undefined {
+  const own = customLabOf(site, run)?.replaces ?? run.lab;
+  return site.labs.find((lab) => lab.id !== own && startsWithMagic(dump, lab));
 }
 
 export function startsWithMagic(dump: Uint8Array, { magic }: LabPreview): boolean {

@@ -1,6 +1,6 @@
 /** Builds the `assay exam` command for a program in the current folder. */
-export function examLine(lab: string, suite: string | null, program: string): string {
-  return `assay exam --lab ${lab}${suite === null ? "" : ` --suite ${suite}`} --program ./${program}`;
+export function examLine(lab: string, suite: string, program: string): string {
+  return `assay exam --lab ${lab} --suite ${suite} --program ./${program}`;
 }
 
 /** The command that compares two ports with each other. */

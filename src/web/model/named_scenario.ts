@@ -31,7 +31,7 @@ export function subjectInLab(
 ): { readonly subject: Subject; readonly errors: readonly string[] } {
   if (requested === null || !namesRun(requested)) {
     const scenario = lab.scenarios[0]?.id ?? null;
-    return { subject: { ...defaultSubject(lab.id), scenario }, errors: [] };
+    return { subject: defaultSubject(lab.id, scenario), errors: [] };
   }
   const { errors, ...run } = expandLinkedRun(lab, requested);
   return { subject: { ...requested, ...run }, errors };

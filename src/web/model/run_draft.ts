@@ -31,9 +31,10 @@ export function askAbout(
 ): Question {
   if (guess === null || recognised === null || recognised === "unknown")
     return { recognised, guess };
-  const { subject, is_fitting, healed } = recognised;
+  const { subject, is_fitting, healed, named } = recognised;
   const published = labs.find(({ id }) => id === subject.lab)?.scenarios ?? [];
-  const leadsWithFlags = !is_fitting && !healed && !published.some(({ id }) => id === guess.id);
+  const leadsWithFlags =
+    !is_fitting && !healed && !named && !published.some(({ id }) => id === guess.id);
   return { recognised, guess, leadsWithFlags };
 }
 
@@ -72,6 +73,8 @@ interface DraftContext {
 
 /** Preselects a likely guess if there is a question, and otherwise the run that is being checked. */
 export function initialDraft(subject: Subject, question: Question | null): RunDraft {
+  const named = question?.recognised === "unknown" ? undefined : question?.recognised?.named;
+  if (named !== undefined) return draftOfSelection(named.lab, named);
   const isSelected = question === null || (question.guess !== null && !question.leadsWithFlags);
   return draftOfSelection(subject.lab, isSelected ? subject : null);
 }

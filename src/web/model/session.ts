@@ -36,6 +36,7 @@ import {
   isLasting,
   NO_INPUTS,
   type Submitted,
+  type TypedText,
   type VerifyInputs,
 } from "./session/verify_inputs.ts";
 
@@ -53,7 +54,7 @@ export interface Session extends VerifyInputs {
   readonly lastVerify: Entry | null;
   /** Compare keeps its inputs while another tab is open. */
   readonly compare: CompareInputs;
-  readonly home: { readonly lab: string; readonly text: string };
+  readonly typed: TypedText;
   /** The user's last action, until it has been read and accepted. */
   readonly intake: Intake | null;
   /** What the last action refused or skipped. */
@@ -71,8 +72,11 @@ type TabSettings = Omit<PageState, "subject" | "guess">;
 
 const settingsOf = ({ subject: _, guess: __, ...settings }: PageState): TabSettings => settings;
 
-/** `push` adds a history entry. So does `experiment`, but its run isn't one that the user ran. */
-export type ChangeKind = "replace" | "push" | "experiment";
+/**
+ * `push` adds a history entry. So does `experiment`, but its run isn't one that the user ran.
+ * `unsaved` leaves the URL to a later change, because browsers limit how often it may change.
+ */
+export type ChangeKind = "replace" | "push" | "experiment" | "unsaved";
 
 /** `visit` is that of the page on which the user acted. */
 export type SessionEvent = SessionAction & { readonly visit?: number };
@@ -91,7 +95,7 @@ type SessionAction =
       readonly changes: Partial<PageState>;
       readonly how?: ChangeKind | undefined;
     }
-  | { readonly type: "typed"; readonly changes: Partial<Session["home"]> }
+  | { readonly type: "typed"; readonly changes: Partial<TypedText> }
   /** Removes the submission, and all files from memory. */
   | { readonly type: "forgot" }
   | IntakeEvent
@@ -122,7 +126,7 @@ export function createSession(
   const empty: Session = {
     ...SETTLED,
     ...{ site, ...NO_INPUTS, page: VERIFY_PAGE, lastVerify: null, compare: NO_COMPARE_INPUTS },
-    ...{ home: { lab: firstLab(site), text: "" }, visit: 0, store },
+    ...{ typed: { lab: firstLab(site), text: "" }, visit: 0, store },
   };
   return { ...openEntry(empty, entry), isReloaded };
 }
@@ -131,7 +135,8 @@ export function createSession(
 export function step(session: Session, event: SessionEvent, view: SessionView): Step {
   // A field commits its text when Back removes it, which must not reopen the page that was left.
   const isEdit =
-    /^(chose|compare\/options)$/.test(event.type) || ("how" in event && event.how === "push");
+    /^(chose|compare\/(options|layouts|pasted))$/.test(event.type) ||
+    ("how" in event && event.how === "push");
   if (isEdit && (event.visit ?? session.visit) !== session.visit) return { session, history: null };
   if (session.page.tab !== "verify") return apply(session, event, view);
   const lastVerify = view.check.hasSubmission ? entryOf(session, view) : null;
@@ -158,13 +163,14 @@ function apply(session: Session, event: SessionEvent, view: SessionView): Step {
       const run =
         isSame && how !== "experiment" ? session.run : subject ? { subject, chooser } : null;
       const next = { ...session, run, page: { ...session.page, ...settings } };
+      if (how === "unsaved") return { session: next, history: null };
       return how === "replace" ? replace(next) : push({ ...next, ...SETTLED });
     }
     case "typed": {
-      const home = { ...session.home, ...event.changes };
+      const typed = { ...session.typed, ...event.changes };
       // Text that replaces a paste makes it obsolete, but files that are being read still count.
       const intake = session.intake?.type === "pasted" ? null : session.intake;
-      return { session: { ...session, home, intake, notice: null }, history: null };
+      return { session: { ...session, typed, intake, notice: null }, history: null };
     }
     case "dropped":
     case "pasted":
@@ -185,7 +191,9 @@ function apply(session: Session, event: SessionEvent, view: SessionView): Step {
       const { page, lastVerify } = session;
       const { submission } =
         page.tab !== "verify" && lastVerify ? openEntry(session, lastVerify) : session;
-      return push(showInVerify(session, { submission, run: event.run }));
+      const context = { chosen: event.run, likely: event.run.subject };
+      const intake = view.waiting && { ...view.waiting, id: `${view.waiting.id} chose`, context };
+      return push({ ...showInVerify(session, { submission, run: event.run }), intake });
     }
     case "forgot": {
       const verify = { run: chosenRunOf(session), submission: null };
@@ -235,7 +243,7 @@ function showInVerify(session: Session, verify: VerifyInputs): Session {
     ...SETTLED,
     ...verify,
     page: VERIFY_PAGE,
-    home: isHome ? session.home : { ...session.home, text: "" },
+    typed: isHome ? session.typed : { ...session.typed, text: "" },
     store: hold(session.store, set, content?.kind === "file" ? content.file : null),
   };
 }
@@ -245,13 +253,13 @@ function openEntry(session: Session, { fragment, state }: Entry): Session {
   const page = parsePage(session.site, fragment);
   const chooser = chooserOf(page, state) ?? "guess";
   const { subject, guess, dump, sha256, finding, beside } = page;
-  const { lab = session.home.lab, text = "", place = null } = state ?? {};
+  const { lab = session.typed.lab, text = "", place = null } = state ?? {};
   const isLab = [...session.site.served, ...session.site.labs].some(({ id }) => id === lab);
   const opened = {
     ...session,
     ...SETTLED,
     ...{ page: settingsOf(page), run: subject && { subject, chooser, guess }, submission: null },
-    ...{ place, home: { lab: isLab ? lab : session.home.lab, text } },
+    ...{ place, typed: { lab: isLab ? lab : session.typed.lab, text } },
     invalidFragment: page.parseErrors.length > 0 ? fragment : null,
   };
   if (page.tab === "verify") return { ...opened, ...restoreInputs(page, state, session.store) };
@@ -262,11 +270,11 @@ function openEntry(session: Session, { fragment, state }: Entry): Session {
     return withCompare({ ...opened, page: { ...COMPARE_PAGE, at, parseErrors } }, compare);
   }
   // Another tab's URL may have a dump too, which becomes Verify's submission unless it already is.
-  const dumpOf = ({ dump, sha256 }: PageState) => fragmentOf({ ...EMPTY_STATE, dump, sha256 });
+  const dumpOf = ({ dump, sha256 }: PageState) => fragmentOf({ dump, sha256 });
   const current = parsePage(session.site, session.lastVerify?.fragment ?? "");
   if ([EMPTY_STATE, current].map(dumpOf).includes(dumpOf(page))) return opened;
   const lastVerify = {
-    fragment: fragmentOf({ ...EMPTY_STATE, subject, guess, dump, sha256, finding, beside }),
+    fragment: fragmentOf({ subject, guess, dump, sha256, finding, beside }),
     state: { ...state, chooser: chooser === "guess" && guess === null ? null : chooser },
   };
   return { ...opened, lastVerify };
@@ -294,13 +302,13 @@ export function chosenRunOf(session: Session): ChosenRun | null {
 function contextOf(session: Session, event: IntakeEvent, view: SessionView): IntakeContext {
   if (event.type === "dropped" && event.subject !== undefined) {
     const { subject } = event;
-    return { chosen: subject && { subject, chooser: "user" }, likely: subject, typed: null };
+    return { chosen: subject && { subject, chooser: "user" }, likely: subject };
   }
-  const { page, isHome } = view;
-  const { lab, text } = session.home;
-  return isHome
-    ? { chosen: null, likely: defaultSubject(lab), typed: text }
-    : { chosen: chosenRunOf(session), likely: page.subject, typed: null };
+  const { run, submission, typed } = session;
+  if (view.isHome) return { chosen: null, likely: defaultSubject(typed.lab), typed };
+  const { subject } = view.page;
+  const isLabStated = run ? isLasting(run) : submission?.likely?.isLabStated === true;
+  return { chosen: chosenRunOf(session), likely: subject && { ...subject, isLabStated }, typed };
 }
 
 /** Works out all that the page shows, and asks for the jobs that this takes. */
@@ -324,6 +332,8 @@ export function deriveView(session: Session, need: Need<SessionEvent>) {
     isReading: reading.isPending,
     /** The hashes of a pasted log, while the user has to choose one. */
     hashChoices: reading.result?.type === "choices" ? reading.result : null,
+    /** The dropped files, while they wait for the user to correct the typed flags. */
+    waiting: reading.result?.type === "waiting" && intake?.type === "dropped" ? intake : null,
     /** What went wrong with the last action or the submission. */
     alert: describeJobError(reading.error) ?? session.notice ?? check.failure,
   };
@@ -333,7 +343,7 @@ export type SessionView = ReturnType<typeof deriveView>;
 
 /** The history entry that reproduces the session's open tab. */
 export function entryOf(session: Session, { page, check, isHome }: SessionView): Entry {
-  const { intake, home, run, submission, lastVerify, place, invalidFragment } = session;
+  const { intake, typed, run, submission, lastVerify, place, invalidFragment } = session;
   // Omit an unconfirmed guess from the URL, so that a shared link asks for the scenario too.
   const isAsking = page.tab === "verify" && check.run === "asked";
   return {
@@ -343,10 +353,10 @@ export function entryOf(session: Session, { page, check, isHome }: SessionView):
         ? saveSubmission(submission, check.sha256 !== null)
         : lastVerify?.state),
       place,
-      // A reload loses a file's name, so keep a run that was recognised by that name.
+      // Keep a run that was recognised by a file's name, because a large file doesn't last.
       chooser: run?.chooser ?? (page.subject?.scenario && !check.guess ? "guess" : null),
       ...(page.tab === "compare" && { compare: saveComparison(session.compare) }),
-      ...(isHome && { ...home, ...(intake?.type === "pasted" && { text: intake.text }) }),
+      ...(isHome && { ...typed, ...(intake?.type === "pasted" && { text: intake.text }) }),
     },
   };
 }

@@ -1,12 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { MANUAL } from "../../report/links/manual_address.ts";
-import {
-  EMPTY_STATE,
-  fragmentOf,
-  type PageState,
-  TABS,
-  type Tab,
-} from "../../report/links/page_url.ts";
+import { fragmentOf, type PageState, TABS, type Tab } from "../../report/links/page_url.ts";
 
 export const TITLES: Readonly<Record<Tab, string>> = {
   verify: "Verify",
@@ -34,8 +28,8 @@ export function Frame({
 }) {
   const addressOf = (targetTab: Tab): string => {
     if (targetTab === "api") return MANUAL;
-    if (targetTab === "verify") return checked || fragmentOf(EMPTY_STATE);
-    return fragmentOf({ ...EMPTY_STATE, tab: targetTab, ...sharedState });
+    if (targetTab === "verify") return checked || fragmentOf();
+    return fragmentOf({ tab: targetTab, ...sharedState });
   };
   return (
     <>
@@ -43,7 +37,7 @@ export function Frame({
         Skip to the content
       </button>
       <header class="shell">
-        <a class="brand" href={fragmentOf(EMPTY_STATE)}>
+        <a class="brand" href={fragmentOf()}>
           Assay
         </a>
         <nav aria-label="Pages">

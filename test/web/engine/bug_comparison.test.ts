@@ -51,7 +51,7 @@ test.each([
   ["raft", "E", "append-no-reset:0", { message: 491, state: 491 }],
   ["kv", "A", "nothing-proposed", { message: null, state: 0 }],
 ])("the first wrong message and state of %s %s with %s", async (lab, id, bug, firstWrong) => {
-  expect(await divergence(lab, id, bug)).toMatchObject({ firstWrong });
+  expect(await compareRuns(lab, id, bug)).toMatchObject({ firstWrong });
 });
 
 describe("where two runs diverge", () => {

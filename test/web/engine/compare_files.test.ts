@@ -147,13 +147,10 @@ test.each([
 });
 
 test("files that differ only in field order match if order is ignored", async () => {
-  const { report, ignored } = await comparedTexts('{"a":1,"b":2}', '{"b":2,"a":1}', [
+  const { report, unusedIgnores } = await comparedTexts('{"a":1,"b":2}', '{"b":2,"a":1}', [
     "member order",
   ]);
-  expect([report?.verdict, ignored]).toEqual([
-    "match",
-    [{ name: "member order", isApplied: true }],
-  ]);
+  expect([report?.verdict, unusedIgnores]).toEqual(["match", []]);
 });
 
 test("an ignored field is neither reported nor shown; only names of single differences can be ignored", async () => {
@@ -162,8 +159,8 @@ test("an ignored field is neither reported nor shown; only names of single diffe
   const rest = await comparedTexts(...texts, ["u[].t"]);
   expect(rest.ignorable).toEqual(["u[].hp", null]);
   expect(rest.values?.rows.map(({ path }) => path)).toEqual(["u[0].hp", "l[1]"]);
-  const { ignored } = await comparedTexts("\0", "\x01", ["t"]);
-  expect(ignored).toEqual([{ name: "t", isApplied: false }]);
+  const { unusedIgnores } = await comparedTexts("\0", "\x01", ["t"]);
+  expect(unusedIgnores).toEqual(["t"]);
 });
 
 test.each([

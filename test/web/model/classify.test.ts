@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { zab } from "../../../src/labs/zab/index.ts";
 import { labPreviews } from "../../../src/report/links/lab_previews.ts";
 import { defaultSubject } from "../../../src/report/links/page_url.ts";
-import { classify, isOfOtherLab, readAs } from "../../../src/web/model/classify.ts";
+import { classify, otherLabOf, readAs } from "../../../src/web/model/classify.ts";
 import { looseRoot } from "../../../src/web/model/roots.ts";
 import type { Site } from "../../../src/web/model/session/site.ts";
 
@@ -31,7 +31,7 @@ test.each([
   ["a dump and a layout", [file("a.bin"), file("a.KSY")], "zab", "comparison"],
   ["a layout inside a folder", [folder("a.bin", "a.ksy")], "zab", "several"],
   ["a folder with one dump", [folder("a.bin")], "zab", "output a.bin"],
-  ["a folder that may itself be a dump", [folder("a.bin")], "trees", "several"],
+  ["a folder with one output", [folder("a.bin")], "trees", "output a.bin"],
   ["an empty folder", [folder()], "zab", "several"],
   ["two folders, one of them empty", [folder("a.bin"), folder()], "zab", "comparison"],
 ])("a drop is classified: %s", (_, roots, lab, expected) => {
@@ -42,13 +42,13 @@ test.each([
 test.each([
   ["zab", "hash", "run log", false],
   ["myzab", "dump", "run log", false],
-  ["trees", "dump", "dump", false],
+  ["trees", "dump", "dump", true],
   ["raft", "hash", "run log", true],
 ])("in %s, what looks like a hash is a %s, and like a log a %s", (lab, hash, log, isOther) => {
   const run = defaultSubject(lab);
   expect([
     readAs({ kind: "hash", sha256: "" }, run, SITE).kind,
     readAs({ kind: "run log", of: "events" }, run, SITE).kind,
-    isOfOtherLab(Buffer.from(SITE.labs[0].magic), run, SITE),
+    otherLabOf(Buffer.from(SITE.labs[0].magic), run, SITE) !== undefined,
   ]).toEqual([hash, log, isOther]);
 });

@@ -1,8 +1,10 @@
 import { hash } from "node:crypto";
 import * as fc from "fast-check";
 import { afterAll, expect, test, vi } from "vitest";
+import { finished } from "../../../src/base/work.ts";
 import { wholeRun } from "../../../src/diagnose/digests/digests_comparator.ts";
 import { streamEventLog } from "../../../src/diagnose/events/events_of_run.ts";
+import { joinFolder } from "../../../src/engine/files/folder_dump.ts";
 import { LABS } from "../../../src/labs/index.ts";
 import { raft } from "../../../src/labs/raft/index.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
@@ -22,7 +24,7 @@ import { FakeBrowser } from "../fake_browser.ts";
 /** A custom lab in which a wrong output of `summer` can equal the recording of `autumn`. */
 const RECORDED = { spring: '{"height":15}', summer: '{"height":47}', autumn: '{"height":48}' };
 const CASES = Object.entries(RECORDED).map(([id, dump], i) => ({
-  ...{ id, dump, title: id, command: "", flags: `--days ${i}` },
+  ...{ id, dump, title: id, flags: `--days ${i}` },
   ...{ size_bytes: dump.length, sha256: hash("sha256", dump) },
 }));
 const ORCHARD_FILES = new Map([
@@ -38,12 +40,11 @@ const ORCHARD_FILES = new Map([
   ],
   ...CASES.map(({ id, dump }) => [`golden/${id}.bin`, dump]),
 ]);
+const LAB_FILES = new Map<string, Map<string, string | Uint8Array>>([["orchard", ORCHARD_FILES]]);
 vi.stubGlobal("location", { origin: "http://assay.example" });
 vi.stubGlobal("fetch", async (url: string) => {
   const query = new URLSearchParams(url.split("?")[1]);
-  const body = query.has("path")
-    ? ORCHARD_FILES.get(query.get("path"))
-    : (RECORDED[query.get("scenario")] ?? "{}");
+  const body = LAB_FILES.get(query.get("lab"))?.get(query.get("path"));
   return new Response(body ?? "{}", { status: body === undefined ? 404 : 200 });
 });
 afterAll(() => vi.unstubAllGlobals());
@@ -78,6 +79,12 @@ const FILES = {
   "own.ksy": "meta: {id: own}\nseq: [{id: letters, type: u1, repeat: eos}]",
   "zab-B.out": dumpWith(D),
   "D.bin": dumpWith(D),
+  "raft-A.bin": dumpWith(published(raft, "A")),
+  "raft-D.bin": dumpWith(published(raft, "D")),
+  "typo.sh": `${D.command} --sed 1`,
+  "1.json": '{"x":1.0}',
+  "2.json": '{"x":1.0}',
+  "3.json": '{"x":1.4}',
   "spring.json": RECORDED.spring,
   "autumn.json": RECORDED.autumn,
   "summer.json": RECORDED.autumn,
@@ -112,6 +119,7 @@ const FOLDERS = {
   client: { "1.json": save(1, 5), "2.json": save(2, 5), "3.json": save(2, 6) },
   partial: { "1.json": save(1, 5) },
   crashed: {},
+  single: { "rust.json": RECORDED.summer },
   outputs: { "rust.json": RECORDED.summer, "go.json": RECORDED.autumn },
 };
 const dropFolders = (...names: (keyof typeof FOLDERS)[]) => {
@@ -153,12 +161,13 @@ const COMPARE_ACTIONS: Record<string, Action> = {
     const { layouts } = browser.controller.session.compare.choices;
     inCompare({ type: "compare/layouts", layouts })(browser);
   },
-  "recorded summer": inCompare({ type: "compare/fetched", lab: "orchard", scenario: "summer" }),
-  "recorded spring": inCompare({ type: "compare/fetched", lab: "orchard", scenario: "spring" }),
-  "show the bytes": send({
-    ...{ type: "compare/fetched", lab: "orchard", scenario: "summer" },
-    file: { name: "go.json", bytes: Buffer.from(FILES["go.json"]) },
-  }),
+  "saves with a layout": drop("1.sav", "2.sav", "magic.ksy"),
+  "texts with a layout": drop("v1.txt", "v2.txt", "plain.ksy"),
+  "near pair": drop("1.json", "3.json"),
+  "near peers": drop("1.json", "2.json", "3.json"),
+  "equal peers": drop("1.json", "2.json", "1.json"),
+  tolerate: inCompare({ type: "compare/options", options: { tolerance: ["abs=0.5"] } }),
+  "be exact": inCompare({ type: "compare/options", options: { tolerance: [] } }),
   swap: inCompare({ type: "compare/swapped" }),
   clear: inCompare({ type: "compare/cleared" }),
   "old link": send({ type: "linked", fragment: "#compare?dump=AAEC&dump_b=AAED" }),
@@ -177,6 +186,15 @@ const ACTIONS: Record<string, Action> = {
   "unnamed set": drop("wrong.bin", "own.bin"),
   "set with B wrong": drop("zab-A.bin", "zab-B.out"),
   "bare names": drop("zab-A.bin", "D.bin"),
+  "Raft's set": drop("raft-A.bin", "raft-D.bin"),
+  "dump with a typo": drop("zab-D.bin", "typo.sh"),
+  "folder of one output": dropFolders("single"),
+  "orchard's page": send({ type: "linked", fragment: "#verify?lab=orchard" }),
+  "check the waiting files": (browser) =>
+    browser.view.waiting && send({ ...browser.view.waiting, id: newId() })(browser),
+  "remove flags": send({ type: "typed", changes: { text: "" } }),
+  "paste a case": paste("orchard/summer\n"),
+  "paste a word": paste("autumn"),
   "two outputs": drop("rust.json", "go.json"),
   "folder of outputs": dropFolders("outputs"),
   "named outputs": drop("spring.json", "autumn.json"),
@@ -206,6 +224,7 @@ const ACTIONS: Record<string, Action> = {
   home: send({ type: "followed", fragment: "#verify" }),
   explore: openTab("explore"),
   verify: openTab("verify"),
+  "select a tick": send({ type: "changed", changes: { tick: 9 }, how: "unsaved" }),
   "explore A": inExplore("push"),
   "cut a link": inExplore("experiment"),
   back: (browser) => browser.go(-1),
@@ -243,6 +262,7 @@ function verdictOf(browser: FakeBrowser): string {
   if (page.tab === "compare") return comparisonOf(browser);
   if (page.tab !== "verify") return page.tab;
   if (page.parseErrors.length > 0) return "invalid link";
+  if (browser.view.waiting !== null) return "waiting";
   if (!check.hasSubmission) return isHome ? "home" : "prompt";
   const name = (check.dump ?? check.runLog)?.name ?? "hash";
   if (check.run !== "known") return `${name} ${check.run}`;
@@ -276,18 +296,34 @@ test.each([
   ["guessed link, zab-D.bin", "zab-D.bin match D?"],
   ["set, zab-D.bin", "zab-D.bin match D?"],
   ["paste log, zab-D.bin", "zab-D.bin match D?"],
-  ["own.bin, explore, reload, verify", "the linked dump asked"],
-  // The user's choices do, unless the dump is from another lab.
+  ["own.bin, explore, reload, verify", "own.bin asked"],
+  // The user's choices do.
   ["type flags, own.bin", "own.bin match flags"],
   ["type flags, empty.bin, own.bin", "own.bin match flags"],
   ["type flags, paste nonsense, own.bin", "own.bin match flags"],
-  ["type flags, type nonsense, own.bin", "own.bin asked"],
   ["paste hash, reload, zab-D.bin", "zab-D.bin mismatch A"],
   ["explore A, zab-D.bin", "zab-D.bin mismatch A"],
   ["link, zab-D.bin", "zab-D.bin mismatch A"],
   ["example, link, zab-D.bin", "zab-D.bin mismatch A"],
   ["choose A, example, zab-D.bin", "zab-D.bin mismatch A"],
-  ["choose A, raft.bin", "raft.bin match D?"],
+  ["choose A, raft.bin", "raft.bin mismatch A"],
+  ["ZAB's page, raft.bin", "raft.bin mismatch A"],
+  ["choose A, Raft's set", "raft-D.bin mismatch A"],
+  ["Raft's set", "raft-A.bin match A"],
+  ["example, raft.bin", "raft.bin match D?"],
+  // A file waits for flags that have an error, even while they are being corrected.
+  ["type nonsense, zab-A.bin", "waiting"],
+  ["type nonsense, set", "waiting"],
+  ["type nonsense, own.bin, type flags", "waiting"],
+  ["type nonsense, own.bin, check the waiting files", "waiting"],
+  ["type nonsense, own.bin, type command, check the waiting files", "own.bin match flags"],
+  ["type nonsense, zab-A.bin, remove flags, check the waiting files", "zab-A.bin match A?"],
+  ["own.bin, type nonsense, zab-D.bin, choose A", "zab-D.bin mismatch A"],
+  ["type nonsense, link", "the linked dump mismatch A"],
+  // A name and a content that disagree are a question, unless the run is stated.
+  ["zab-B.out", "zab-B.out asked"],
+  ["zab-B.out, reload", "zab-B.out asked"],
+  ["choose A, zab-B.out", "zab-B.out mismatch A"],
   ["zab-A.bin, run.sh", "zab-A.bin mismatch D"],
   // Every entry keeps its own result.
   ["own.bin, link", "the linked dump mismatch A"],
@@ -311,6 +347,9 @@ test.each([
   ["zab-A.bin, empty.bin", "home", "empty.bin is empty"],
   ["choose A, zab-A.bin, empty.bin", "prompt", "empty.bin is empty"],
   ["zab-A.bin, paste nonsense", "zab-A.bin match A?", "Found no flags"],
+  ["dump with a typo", "home", "doesn't support --sed"],
+  ["type nonsense, paste hash", "home", "Correct or remove your flags"],
+  ["ZAB's page, Raft's set", "prompt", "dumps of raft, but you chose zab"],
   ["choose A, large.bin, reload", "prompt", "no longer has large.bin. Drop it again"],
 ])("%s shows %s, and an error until the next action", async (actions, verdict, error) => {
   const browser = await browse(actions);
@@ -343,8 +382,18 @@ test.each([
   ["choose A, set", "zab-A.bin match A", ["zab-A.bin", "zab-D.bin"]],
   ["choose A, bare names", "D.bin match D", ["D.bin", "zab-A.bin"]],
   ["set with B wrong", "zab-B.out mismatch B", ["zab-A.bin"]],
-  ["summer.json", "summer.json mismatch summer", undefined],
-  ["autumn.json, reload", "the linked dump match autumn", undefined],
+  ["summer.json", "summer.json asked", undefined],
+  ["autumn.json, reload", "autumn.json match autumn", undefined],
+  // The lab's dumps aren't folders.
+  ["choose summer, folder of one output", "rust.json match summer", undefined],
+  // A stated lab isn't left for another.
+  ["orchard's page, zab-A.bin, choose summer", "zab-A.bin mismatch summer", undefined],
+  ["orchard's page, notes.txt, zab-A.bin", "zab-A.bin undefined flags", undefined],
+  ["zab-A.bin", "zab-A.bin match A?", undefined],
+  // A pasted name chooses its case, unless it may be the chosen case's output.
+  ["paste a case, go.json", "go.json mismatch summer", undefined],
+  ["orchard's page, paste a word, go.json", "go.json match autumn", undefined],
+  ["choose summer, paste a word", "the pasted text mismatch summer", undefined],
   // A preselected scenario doesn't count.
   ["ZAB's page, bare names", "D.bin match D?", ["D.bin", "zab-A.bin"]],
   // Content alone doesn't identify a custom lab's case.
@@ -370,6 +419,15 @@ test.each([
   ["folders, ignore both, own link, folders", "match overall"],
   ["folders, ignore clock, own link, folders", "mismatch overall host/3.json client/3.json hp"],
   ["folders, ignore both, partial folder, folders", FIRST_PAIR],
+  ["near pair, tolerate, own link, near pair", "1.json 3.json match"],
+  ["near peers, tolerate, own link, near peers", "match overall 1.json 3.json match"],
+  ["near pair, tolerate, texts, near pair", "1.json 3.json x"],
+  // A reader's change withdraws the link's overall result, and applies to the files when they come.
+  ["folders, own link, ignore clock", "host/2.json client/2.json match"],
+  ["folders, own link, ignore both, folders", "match overall"],
+  ["near peers, tolerate, own link, be exact", "1.json 3.json x"],
+  ["near peers, tolerate, own link, be exact, tolerate", "match overall 1.json 3.json match"],
+  ["near peers, own link, be exact", "mismatch overall 1.json 3.json x"],
   ["folders, swap", "mismatch overall client/2.json host/2.json clock"],
   // A link that lacks some files has the whole result.
   ["folders, open 1.json, own link", "mismatch overall host/1.json client/1.json match"],
@@ -390,10 +448,12 @@ test.each([
   ["plain.ksy, saves, texts, plain.ksy", "v1.txt v2.txt match plain.ksy"],
   ["plain.ksy, saves, folders", `${FIRST_PAIR} plain.ksy aside`],
   ["own.ksy, folders, folders", expect.stringMatching(/letters\[9\] own.ksy$/)],
-  ["plain.ksy, show the bytes", "orchard/summer go.json height plain.ksy aside"],
-  // A recorded dump is the expected file.
-  ["compare, go.json, recorded summer", "summer.bin go.json height"],
-  ["compare, recorded spring, recorded summer", "summer.bin"],
+  ["plain.ksy, saves, texts, reload", expect.stringMatching(/ line.* plain.ksy aside$/)],
+  ["plain.ksy, saves, texts, reload, apply layout", "v1.txt v2.txt match plain.ksy"],
+  ["plain.ksy, saves, large pair, reload, texts", expect.stringMatching(/ plain.ksy aside$/)],
+  // A layout that comes with files replaces the old one. On its own, it may be an import.
+  ["saves with a layout, texts with a layout", "v1.txt v2.txt match plain.ksy"],
+  ["saves with a layout, plain.ksy", expect.stringMatching(/magic.ksy plain.ksy$/)],
   // Every entry keeps its own result.
   ["old link, folders, back", OLD_PAIR],
   ["old link, clear, back", OLD_PAIR],
@@ -415,6 +475,43 @@ test.each([
 ])("after %s, Compare says that it replaced %j", async (actions, names) => {
   const { session } = (await browse(actions)).controller;
   expect(session.compare.choices.replaced).toEqual(names);
+});
+
+test.each([
+  ["near peers, tolerate", true],
+  ["folders, ignore both", true],
+  ["equal peers, tolerate", false],
+])("after %s, the overall match says whether it is inexact", async (actions, isInexact) => {
+  const { verdict, lines } = (await browse(actions)).view.comparison.whole;
+  expect([verdict, lines[0].includes("byte for byte")]).toEqual(["match", isInexact]);
+});
+
+test("a folder is one dump for a lab whose dumps are folders, even if it is wrong", async () => {
+  const fileOf = ([path, text]: [string, string]) => ({ path, bytes: Buffer.from(text) });
+  const dump = finished(joinFolder(Object.entries(FOLDERS.host).map(fileOf), ({ bytes }) => bytes));
+  const recorded = { flags: "--days 1", size_bytes: dump.length, sha256: hash("sha256", dump) };
+  const files = new Map<string, string | Uint8Array>([
+    ["cases.tsv", "--days 1\tsaves\n"],
+    ["golden/manifest.json", JSON.stringify({ assay: 1, cases: { saves: recorded } })],
+    ["golden/saves.bin", dump],
+  ]);
+  LAB_FILES.set("game", files);
+  const site = {
+    ...SITE,
+    served: [{ ...ORCHARD, id: "game", scenarios: [{ id: "saves", ...recorded }], total: 1 }],
+  };
+  const browser = new FakeBrowser(site, {
+    fragment: "#verify?lab=game&scenario=saves",
+    state: null,
+  });
+  for (const [folder, verdict] of [
+    ["host", "match"],
+    ["client", "mismatch"],
+  ] as const) {
+    dropFolders(folder)(browser);
+    await browser.settle();
+    expect(verdictOf(browser)).toBe(`${folder} ${verdict} saves`);
+  }
 });
 
 test("an entry keeps the place where the user left it, and the next one doesn't", async () => {
@@ -461,6 +558,10 @@ sampled("after any events, the verdict is that of a fresh session", 300, (sample
             expectCurrentReport(browser);
           }
         }
+        browser.dispatch({ type: "changed", changes: {} });
+        await browser.settle();
+        // Waiting files aren't part of a history entry.
+        if (browser.view.waiting !== null) browser.reload(browser.controller.session.store);
         await browser.settle();
         const fresh = new FakeBrowser(site, browser.entry, browser.controller.session.store);
         await fresh.settle();
@@ -482,7 +583,12 @@ function isMatchInCompare({ view: { comparison } }: FakeBrowser): boolean {
 }
 
 /** Even for a moment, no report may be about another submission, run or pair of files. */
-function expectCurrentReport({ view: { check, comparison } }: FakeBrowser): void {
+function expectCurrentReport({ view: { check, comparison }, controller }: FakeBrowser): void {
+  const { run, submission } = controller.session;
+  const { subject } = check.page;
+  if (run === null && submission?.likely?.isLabStated && subject !== null)
+    expect(subject.lab).toBe(submission.likely.lab);
+  if (check.named !== null) expect([check.result, check.ofCustom.result]).toEqual([null, null]);
   const { expected, actual } = comparison.compared?.report ?? {};
   if (expected !== undefined) {
     const hashes = comparison.set.files.map(({ bytes }) => hash("sha256", bytes));
@@ -492,7 +598,7 @@ function expectCurrentReport({ view: { check, comparison } }: FakeBrowser): void
   if (check.guess !== null) expect(check.ofCustom.result?.verdict).not.toBe("match");
   const report = check.ofDump.verified?.report;
   if (report === undefined) return;
-  const { lab, scenario } = check.page.subject;
+  const { lab, scenario } = subject;
   expect([report.lab, report.scenario, report.actual.sha256]).toEqual([
     lab,
     scenario ?? report.scenario,

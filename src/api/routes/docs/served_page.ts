@@ -1,16 +1,14 @@
-import { requiredOutput, saveStateCommand } from "../../../custom_labs/cases/case_output.ts";
-import { customCase } from "../../../custom_labs/custom_lab.ts";
+import { expectationOf } from "../../../custom_labs/custom_lab.ts";
 import { LabFileError, type ServedLab } from "../../../custom_labs/lab_files.ts";
-import { chooseFileName, DUMP_FILE, findNamedFiles } from "../../../custom_labs/printed_files.ts";
 import { withSource } from "../../../diagnose/served/lab_source.ts";
 import type { Registry } from "../../../labs/lab_entry.ts";
 import type { ServedPreview } from "../../../report/links/lab_previews.ts";
 import type { AppContext } from "../../http/app_env.ts";
 import { openServedLab } from "../../http/custom_labs.ts";
 import { pageText } from "../../http/page.ts";
-import { recordedScenarios, SUITE_ID } from "../../labs/custom_documents.ts";
+import { SUITE_ID } from "../../labs/custom_documents.ts";
 
-/** Keeps the page small for a lab with thousands of cases. */
+/** The web UI recognises these cases' pasted flags. It searches the others with /v1/lab-cases. */
 const MAX_PREVIEWED_CASES = 200;
 
 /** Serves the web UI with previews of the custom labs embedded; null if there is no web UI. */
@@ -55,22 +53,16 @@ async function previewOf(
   try {
     const lab = await withSource(await openServedLab(c, served), registry);
     const { source } = lab;
-    const all = recordedScenarios(lab);
-    const program = source?.lab.program ?? empty.program;
-    const file = chooseFileName(DUMP_FILE, findNamedFiles([], lab.cases));
+    const all = lab.cases.flatMap((testCase) => {
+      const sha256 = expectationOf(lab, testCase)?.sha256;
+      return sha256 ? { id: testCase.name, title: "", flags: testCase.flags, sha256 } : [];
+    });
     return {
       ...empty,
-      ...(source && { replaces: source.lab.id, program }),
+      ...(source && { replaces: source.lab.id, program: source.lab.program }),
       ...(source?.suite && { suite: source.suite.id }),
       total: all.length,
-      scenarios: all.slice(0, MAX_PREVIEWED_CASES).map(({ id, sha256, size_bytes }) => {
-        const testCase = customCase(lab, id);
-        const wantsHash = size_bytes === null && requiredOutput(program, testCase) !== "dump";
-        const command = wantsHash
-          ? `${program} ${testCase.flags}`
-          : saveStateCommand(program, testCase, file);
-        return { id, title: "", flags: testCase.flags, sha256, command };
-      }),
+      scenarios: all.slice(0, MAX_PREVIEWED_CASES),
     };
   } catch (error) {
     if (!(error instanceof LabFileError)) throw error;

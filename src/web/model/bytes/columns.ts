@@ -1,4 +1,4 @@
-import { lastWhere } from "../last_where.ts";
+import { binarySearch } from "../../../base/search.ts";
 
 /**
  * Puts two dumps side by side as one sequence of cells. A cell holds a byte from each dump, or a
@@ -77,7 +77,7 @@ export function runAt({ runs }: Columns, cell: number): number {
 }
 
 function lastRun(runs: readonly ColumnRun[], isBefore: (run: ColumnRun) => boolean): number {
-  return lastWhere(runs.length, (i) => isBefore(runs[i] as ColumnRun));
+  return binarySearch(runs.length, (i) => !isBefore(runs[i] as ColumnRun)) - 1;
 }
 
 export function segmentSize({ expected_size, actual_size }: Segment): number {

@@ -1,8 +1,8 @@
 import { hexOffset } from "../../../base/hex.ts";
+import { binarySearch } from "../../../base/search.ts";
 import type { FieldSource } from "../../../dumps/layout/field_source.ts";
 import { isUnnamed, unnamedPath } from "../../../dumps/layout/unnamed_bytes.ts";
 import type { Leaf } from "../../../dumps/layout/walk.ts";
-import { lastWhere } from "../last_where.ts";
 
 /**
  * A dump's fields, numbered from 0. They are stored in typed arrays, which are cheap to send to the
@@ -25,11 +25,10 @@ export interface Fields {
   readonly keys?: ReadonlyMap<string, string> | undefined;
 }
 
-/** A Leaf without its functions, which can't cross threads. `doc` is from the user's layout. */
+/** A Leaf without its functions, which can't cross threads. */
 export type CloneableLeaf = Omit<Leaf, "place" | "shown" | "whole"> & {
   /** Whether the field is a slice of a large block. Its last index is then a byte offset. */
   readonly is_part?: boolean;
-  readonly doc?: string | null;
 };
 
 /**
@@ -131,5 +130,5 @@ export function nodeOf(fields: Fields, field: number): number | null {
 export function fieldAt({ starts }: Fields, offset: number): number | null {
   const end = starts[starts.length - 1] as number;
   if (offset < (starts[0] as number) || offset >= end) return null;
-  return lastWhere(starts.length - 1, (i) => (starts[i] as number) <= offset);
+  return binarySearch(starts.length - 1, (i) => (starts[i] as number) > offset) - 1;
 }

@@ -1,4 +1,4 @@
-import { lastWhere } from "../last_where.ts";
+import { binarySearch } from "../../../base/search.ts";
 import type { MarkedDifference } from "./differences.ts";
 
 /**
@@ -68,6 +68,6 @@ function findLastRange(
   ranges: readonly RowRange[],
   isBefore: (range: RowRange) => boolean,
 ): RowRange {
-  const index = lastWhere(ranges.length, (i) => isBefore(ranges[i] as RowRange));
+  const index = binarySearch(ranges.length, (i) => !isBefore(ranges[i] as RowRange)) - 1;
   return ranges[Math.max(0, index)] as RowRange;
 }

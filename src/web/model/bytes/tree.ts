@@ -1,4 +1,4 @@
-import { lastWhere } from "../last_where.ts";
+import { binarySearch } from "../../../base/search.ts";
 import type { MarkedDifference } from "./differences.ts";
 import {
   type BitField,
@@ -119,7 +119,8 @@ export function listVisibleRows(
 
 /** The groups around a field, the outermost first. */
 export function groupsAround({ children }: FieldGroup, field: number): FieldGroup[] {
-  const child = children[lastWhere(children.length, (i) => (children[i]?.first ?? 0) <= field)];
+  const child =
+    children[binarySearch(children.length, (i) => (children[i]?.first ?? 0) > field) - 1];
   return child !== undefined && field < child.end ? [child, ...groupsAround(child, field)] : [];
 }
 

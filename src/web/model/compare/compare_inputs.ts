@@ -2,7 +2,7 @@ import type { InputFile, InputFolder, InputLayout } from "../../engine/protocol.
 import type { Root } from "../roots.ts";
 import type { Held } from "../session/store.ts";
 import type { ComparedDrop, Slot } from "./compare_drop.ts";
-import type { FileSet, LinkedOptions, LinkedSet, WholeResult } from "./packed_files.ts";
+import type { FileSet, LinkedOptions, LinkedSet } from "./packed_files.ts";
 
 /** Compare's part of the session. Its result is derived in comparison.ts. */
 export interface CompareInputs {
@@ -12,8 +12,8 @@ export interface CompareInputs {
 }
 
 export type Sources =
-  /** `whole` is set if a link took the pair out of a larger comparison. */
-  | { readonly kind: "pair"; readonly files: FileSet["files"]; readonly whole?: WholeResult }
+  /** `linked` is set if a link took the pair out of a larger comparison. */
+  | { readonly kind: "pair"; readonly files: FileSet["files"]; readonly linked?: LinkedSet }
   | { readonly kind: "peers"; readonly files: readonly InputFile[] }
   | { readonly kind: "folders"; readonly folders: readonly [InputFolder, InputFolder] };
 
@@ -24,9 +24,8 @@ interface Choices {
    * before the first arrive. If none is left, the layouts apply only where they fit.
    */
   readonly layoutsFor: readonly (Uint8Array | Named)[] | null;
+  /** They apply to all sources, be they a pair, several files or folders. */
   readonly options: LinkedOptions;
-  /** Whether the layouts and the schema are an example's or a lab's, rather than the user's. */
-  readonly isPreset: boolean;
   /** The label of the pair that the user opened among several; null for the first that differs. */
   readonly open: string | null;
   /** The inputs that are still being read, oldest first. Compare shows no result meanwhile. */
@@ -41,16 +40,8 @@ interface Choices {
 
 type Named = { readonly name: string; readonly bytes?: Uint8Array };
 
-/** Asks for a custom lab's expected dump. With `file`, only that lab's rules may apply to the two. */
-interface RecordedRequest {
-  readonly lab: string;
-  readonly scenario: string;
-  readonly file?: InputFile;
-}
-
 export type Incoming = { readonly id: string } & (
   | { readonly roots: readonly Root[]; readonly slot?: Slot }
-  | RecordedRequest
   | { readonly link: string }
   | { readonly arrival: Arrival }
 );
@@ -59,13 +50,11 @@ export type Incoming = { readonly id: string } & (
 export type Arrival =
   | { readonly drop: ComparedDrop; readonly slot: Slot }
   | { readonly preset: FileSet }
-  | { readonly recorded: FileSet }
   | { readonly linked: LinkedSet }
   | { readonly refusal: string };
 
 export type CompareAction =
   | { readonly type: "compare/dropped"; readonly roots: readonly Root[]; readonly slot?: Slot }
-  | ({ readonly type: "compare/fetched" } & RecordedRequest)
   | { readonly type: "compare/arrived"; readonly arrival: Arrival }
   | { readonly type: "compare/opened"; readonly set: FileSet }
   | { readonly type: "compare/pasted"; readonly side: 0 | 1; readonly file: InputFile | null }
@@ -83,7 +72,7 @@ const NO_PAIR = { kind: "pair", files: [null, null] } as const;
 export const NO_COMPARE_INPUTS: CompareInputs = {
   sources: { ...NO_PAIR, id: "no sources", size: 0 },
   choices: {
-    ...{ layouts: [], layoutsFor: null, options: {}, isPreset: false, open: null },
+    ...{ layouts: [], layoutsFor: null, options: {}, open: null },
     ...{ incoming: [], refusal: null, link: null, replaced: [], id: "no choices", size: 0 },
   },
 };
@@ -119,14 +108,13 @@ export function stepCompare(before: CompareInputs, event: CompareEvent): Compare
 export function isNewEntry({ choices }: CompareInputs, event: CompareEvent): boolean {
   if (event.type === "compare/layouts") return event.layouts.length < choices.layouts.length;
   if (event.type === "compare/options") return "proto" in event.options;
-  return /dropped|fetched|opened|cleared/.test(event.type);
+  return /dropped|opened|cleared/.test(event.type);
 }
 
 function changeFor(inputs: CompareInputs, event: CompareEvent): Change {
   const { sources, choices } = inputs;
   switch (event.type) {
     case "compare/dropped":
-    case "compare/fetched":
       return { incoming: [...choices.incoming, event] };
     case "compare/arrived": {
       const { link, incoming } = choices;
@@ -147,7 +135,7 @@ function changeFor(inputs: CompareInputs, event: CompareEvent): Change {
     case "compare/selected":
       return { open: event.open };
     case "compare/layouts":
-      return { layouts: event.layouts, layoutsFor: null, isPreset: false };
+      return { layouts: event.layouts, layoutsFor: null };
     case "compare/options":
       return { options: { ...choices.options, ...event.options } };
   }
@@ -157,33 +145,30 @@ function afterArrival({ sources, choices }: CompareInputs, arrival: Arrival): Ch
   if ("refusal" in arrival) return arrival;
   if ("preset" in arrival) return withPreset(choices, arrival.preset);
   if ("linked" in arrival) {
-    const { files, layouts, whole, ...options } = arrival.linked;
-    const linked = { ...pairOf(...files), ...(whole && { whole }) };
-    return { sources: linked, layouts, layoutsFor: null, options, isPreset: false };
-  }
-  if ("recorded" in arrival) {
-    const { files, layouts, ...options } = arrival.recorded;
-    const [recorded, file] = files;
-    const opened = withPreset(choices, arrival.recorded);
-    if (file !== null) return { ...opened, options, layoutsFor: layouts.length > 0 ? null : [] };
-    // The user's only file becomes the one to check, whichever side it was on.
-    const [a, b] = sources.kind === "pair" ? sources.files : NO_PAIR.files;
-    return { ...opened, sources: pairOf(recorded, b ?? (a?.isRecorded ? null : a)) };
+    const { linked } = arrival;
+    const { files, layouts, whole, ...options } = linked;
+    return {
+      sources: { ...pairOf(...files), ...(whole && { linked }) },
+      options: { ...options, ...whole?.folders?.selection },
+      // After a reload, a layout that was set aside is already here.
+      ...(layouts.length > 0 && { layouts, layoutsFor: null }),
+    };
   }
   const { files, folders, layouts, proto } = arrival.drop;
   const [a, b] = files;
-  const repeated = folders && optionsForSameFolders(sources, choices, folders);
-  // New files don't inherit options such as `ignore`, which could hide their differences.
-  const isNewComparison = folders !== null || b !== undefined;
+  const isRepeated = hasSameNames(sources, folders ?? files);
+  // Other files don't inherit options such as `ignore`, which could hide their differences.
+  const isNewComparison = !isRepeated && (folders !== null || b !== undefined);
   const kept = isNewComparison ? suppliedOptions(choices) : choices;
-  const base = repeated ? { ...choices, options: repeated } : kept;
+  // On its own, a layout may be an import of the open one. With files, it describes them.
+  const isDescribed = layouts.length + proto.length > 0;
+  const base = isDescribed && (folders ?? a) ? withoutDescriptions(kept.options) : kept;
   const byName = new Map([...base.layouts, ...layouts].map((layout) => [layout.name, layout]));
   const change = {
     layouts: [...byName.values()],
-    ...(repeated && withSameLayouts(choices)),
+    ...(isRepeated && withSameLayouts(choices)),
     ...(layouts.length > 0 && { layoutsFor: null }),
     options: { ...base.options, ...(proto.length > 0 && { proto }) },
-    isPreset: choices.isPreset && !isNewComparison && layouts.length + proto.length === 0,
   };
   if (folders !== null) return { ...change, sources: { kind: "folders", folders } };
   if (a === undefined) return change;
@@ -199,31 +184,28 @@ function withSameLayouts({ layoutsFor }: Choices): Change {
   return layoutsFor?.length === 0 ? {} : { layoutsFor: null };
 }
 
-/** The options of the open or linked comparison, if it is of folders with these names; else null. */
-function optionsForSameFolders(sources: Sources, { options }: Choices, folders: readonly Named[]) {
-  const { names = [], selection } = (sources.kind === "pair" && sources.whole?.folders) || {};
-  const open = sources.kind === "folders" ? sources.folders.map(({ name }) => name) : names;
-  return folders.every(({ name }) => open.includes(name)) ? { ...options, ...selection } : null;
+/** Whether a drop brings the files or folders of the open or linked comparison again. */
+function hasSameNames(sources: Sources, dropped: readonly Named[]): boolean {
+  const whole = sources.kind === "pair" ? sources.linked?.whole : undefined;
+  const names = (whole?.folders ?? whole)?.names ?? comparedIn(sources).map(({ name }) => name);
+  return names.length > 1 && names.every((name) => dropped.some((item) => item.name === name));
+}
+
+function withoutDescriptions({ proto: _, message: __, ...options }: LinkedOptions) {
+  return { layouts: [], options };
 }
 
 /** The layouts and the schema that the user supplied, which outlast the files. */
-function suppliedOptions({ layouts, options, isPreset }: Choices) {
-  if (isPreset) return NO_COMPARE_INPUTS.choices;
-  const { proto, message } = options;
-  return { layouts, options: proto === undefined ? {} : { proto, message } };
+function suppliedOptions({ layouts, options: { proto, message } }: Choices) {
+  const own = layouts.filter(({ isExample }) => !isExample);
+  return { layouts: own, options: proto === undefined ? {} : { proto, message } };
 }
 
-/** Opens an example or a lab's files. The user's layout stays if they come without one. */
-function withPreset(choices: Choices, { files, layouts, ...options }: FileSet): Change {
-  const isDescribed = layouts.length > 0 || options.proto !== undefined;
-  const kept = isDescribed ? NO_COMPARE_INPUTS.choices : suppliedOptions(choices);
-  return {
-    sources: pairOf(...files),
-    layouts: [...kept.layouts, ...layouts],
-    ...(layouts.length > 0 && { layoutsFor: null }),
-    options: { ...kept.options, ...options },
-    isPreset: textsOf(kept).length === 0,
-  };
+/** Opens an example or Verify's dump. The user's layout stays if that comes without one. */
+function withPreset(choices: Choices, { files, layouts }: FileSet): Change {
+  const sources = pairOf(...files);
+  if (layouts.length === 0) return { sources, ...suppliedOptions(choices) };
+  return { sources, layouts, layoutsFor: null, options: {} };
 }
 
 function withFile(sources: Sources, side: 0 | 1, file: InputFile | null): Sources {
@@ -244,7 +226,7 @@ function textsOf({ layouts, options }: Pick<Choices, "layouts" | "options">): In
 
 /** Lists the files, folders and layouts that the user would miss. */
 export function suppliedIn({ sources, choices }: CompareInputs): Named[] {
-  return [...comparedIn(sources), ...(choices.isPreset ? [] : textsOf(choices))];
+  return [...comparedIn(sources), ...textsOf(suppliedOptions(choices))];
 }
 
 function comparedIn(sources: Sources): Named[] {

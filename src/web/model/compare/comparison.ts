@@ -67,8 +67,6 @@ export function deriveCompare(
 function doLayoutsApply({ sources, choices }: CompareInputs, need: Needs): boolean | null {
   const { layouts, layoutsFor, options } = choices;
   if (layouts.length === 0 || layoutsFor?.length !== 0) return true;
-  // Only its own lab can say how to compare a recorded dump.
-  if (sources.kind === "pair" && sources.files[0]?.isRecorded) return choices.isPreset;
   const files =
     sources.kind === "folders"
       ? sources.folders.flatMap((folder) => [...folder.files.values()])
@@ -87,20 +85,21 @@ function choosePair(
   need: Needs,
 ): CompareOutcome {
   const settings = { ...options, layouts };
-  if (sources.kind === "pair")
-    return { set: { ...settings, files: sources.files }, whole: sources.whole };
+  if (sources.kind === "pair") {
+    const set = { ...settings, files: sources.files };
+    return sources.linked ? withLinkedResult(set, sources.linked) : { set };
+  }
   const key = jobKey(sources.kind, sources.id, settings);
   const input = { ...settings, replacing };
   if (sources.kind === "peers") {
     const { files } = sources;
     const peers = need({ key, run: (engine) => engine("group", { ...input, files }) });
     if (peers.result === null) return { peers, error: describeJobError(peers.error) };
-    const { pairs, sentences } = peers.result;
+    const { pairs, whole } = peers.result;
     const pair = pairs.find(({ label }) => label === open) ?? pairs[0];
     const [a, b] = pair?.indexes ?? [0, 1];
     return {
-      ...{ peers, open: pair?.label ?? "", swappedVerdict: pair?.swappedVerdict ?? null },
-      whole: { verdict: pair === undefined ? "match" : "mismatch", lines: sentences },
+      ...{ peers, whole, open: pair?.label ?? "", swappedVerdict: pair?.swappedVerdict ?? null },
       set: { ...settings, files: [files[a] ?? null, files[b] ?? null] },
     };
   }
@@ -110,10 +109,7 @@ function choosePair(
       engine("folders", { ...input, folders: sources.folders }, onProgress),
   });
   if (folders.result === null) return { folders, error: describeJobError(folders.error) };
-  const { rows } = folders.result;
-  const names = sources.folders.map(({ name }) => name);
-  const selection = { ignore: options.ignore ?? [], only: options.only ?? [] };
-  const whole = { ...wholeOfFolders(folders.result), folders: { names, selection } };
+  const { rows, whole } = folders.result;
   const row =
     rows.find(({ path }) => path === open) ?? rows.find(({ isMatch, pair }) => pair && !isMatch);
   if (row?.pair == null) return { folders, whole, set: { ...settings, files: [null, null] } };
@@ -124,14 +120,16 @@ function choosePair(
   };
 }
 
-/** How many differing files a link or a report names. */
-const LISTED_FILES = 20;
-
-function wholeOfFolders({ verdict, headline, rows, notes }: ComparedFolders): WholeResult {
-  const wrong = rows.filter(({ isMatch }) => !isMatch);
-  const findings = wrong.map(({ path, finding, pair }) => (pair ? finding : `${path} ${finding}`));
-  const more = wrong.length > LISTED_FILES ? [`and ${wrong.length - LISTED_FILES} more`] : [];
-  return { verdict, lines: [headline, ...findings.slice(0, LISTED_FILES), ...more, ...notes] };
+/** A link's overall result holds only as long as the reader keeps the link's options. */
+function withLinkedResult(set: FileSet, { whole, ...linked }: LinkedSet): CompareOutcome {
+  const textOf = ({ files: _, ...settings }: FileSet) =>
+    JSON.stringify(
+      Object.entries(settings)
+        .filter(([, value]) => value === true || (value && value.length > 0))
+        .sort(),
+    );
+  if (textOf(set) !== textOf({ ...linked, ...whole?.folders?.selection })) return { set };
+  return { set: { ...linked, files: set.files }, whole };
 }
 
 /** Larger files are first compared without the layout, because parsing them can take seconds. */
@@ -194,17 +192,6 @@ async function read(incoming: Incoming): Promise<Arrival> {
     const { roots, slot = null } = incoming;
     const { readComparedDrop } = await import("../session/readers.ts");
     return { drop: await readComparedDrop(roots, slot), slot };
-  }
-  if ("lab" in incoming) {
-    const { lab, scenario, file = null } = incoming;
-    const { fetchRecordedDump } = await import("../../engine/recorded_dump.ts");
-    const { bytes, ...rules } = await fetchRecordedDump(lab, scenario);
-    const expected = {
-      name: file ? `${lab}/${scenario}` : `${scenario}.bin`,
-      bytes,
-      isRecorded: true,
-    };
-    return { recorded: { files: [expected, file], ...rules } };
   }
   const { unpackFiles } = await import("./packed_files.ts");
   return unpackFiles(incoming.link).then(

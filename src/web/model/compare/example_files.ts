@@ -37,6 +37,6 @@ export function exampleFiles(): FileSet {
       { name: "python.bin", bytes: ledger(Math.floor) },
       { name: "go.bin", bytes: ledger(Math.trunc) },
     ],
-    layouts: [{ name: "ledger.ksy", text: EXAMPLE_LAYOUT }],
+    layouts: [{ name: "ledger.ksy", text: EXAMPLE_LAYOUT, isExample: true }],
   };
 }

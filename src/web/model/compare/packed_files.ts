@@ -1,11 +1,13 @@
 import { fromBase64Url, toBase64Url } from "../../../base/base64.ts";
 import { concatenated } from "../../../base/bytes.ts";
 import { LIMITS } from "../../../base/limits.ts";
+import { shellWord } from "../../../base/text/shell_word.ts";
 import { utf8Bytes } from "../../../base/utf8_bytes.ts";
 import {
   COMPARE_OPTIONS,
   type CompareOption,
   type CompareOptions,
+  givenValues,
   type OptionValue,
   optionsFrom,
 } from "../../../engine/files/compare_options.ts";
@@ -34,6 +36,8 @@ export const NO_FILES: FileSet = { files: [null, null], layouts: [] };
 export interface WholeResult extends Pick<FolderVerdict, "verdict"> {
   /** A headline, and then the details. */
   readonly lines: readonly string[];
+  /** Set for three or more files, except in older links. */
+  readonly names?: readonly string[];
   /** Set for two folders. A pair's options have only the part of `selection` that applies to it. */
   readonly folders?: { readonly names: readonly string[]; readonly selection: FileSelection };
 }
@@ -69,7 +73,17 @@ export async function packLink(set: LinkedSet): Promise<PackedLink> {
   const text = hasFiles || layouts.length > 0 ? await packFiles(set) : null;
   if (text !== null || whole === undefined) return { text, hasFiles };
   const withOptions = await packFiles({ ...set, files: NO_FILES.files });
-  return { text: withOptions ?? (await packFiles({ ...NO_FILES, whole })), hasFiles: false };
+  // If even the layout is too large, the result must still say what it depends on.
+  const lines = [...whole.lines, ...describeOptions(set, whole)];
+  const bare = { ...NO_FILES, whole: { ...whole, lines } };
+  return { text: withOptions ?? (await packFiles(bare)), hasFiles: false };
+}
+
+/** Returns a line with the options as `assay diff` takes them, or no line if there are none. */
+export function describeOptions({ layouts, ...options }: FileSet, whole?: WholeResult): string[] {
+  const given = givenValues({ ...options, ...whole?.folders?.selection, layout: layouts });
+  const flags = given.map(([{ name }, value]) => `--${name} ${shellWord(value)}`);
+  return flags.length === 0 ? [] : [`compared with ${flags.join(" ")}`];
 }
 
 /** Compresses the files into a string for a link. Returns null if it would be too long. */
@@ -132,10 +146,10 @@ export async function unpackFiles(text: string): Promise<LinkedSet> {
   return { files: [a, b], layouts, ...options, ...whole };
 }
 
-function coerceWhole({ verdict, lines, folders }: WholeResult): WholeResult {
+function coerceWhole({ verdict, lines, names, folders }: WholeResult): WholeResult {
   const isKnown = verdict === "match" || verdict === "mismatch";
   const whole = { verdict: isKnown ? verdict : "no verdict", lines: lines.map(String) } as const;
-  if (folders === undefined) return whole;
+  if (folders === undefined) return names ? { ...whole, names: names.map(String) } : whole;
   const { ignore = [], only = [] } = folders.selection;
   const selection = { ignore: ignore.map(String), only: only.map(String) };
   return { ...whole, folders: { names: folders.names.map(String), selection } };

@@ -1,8 +1,8 @@
 import { LIMITS } from "../../../base/limits.ts";
+import { binarySearch } from "../../../base/search.ts";
 import { MAX_WATCHED_NODES, readNodeValues } from "../../../diagnose/events/reactions.ts";
 import type { Lab, Scenario, ScopeValue } from "../../../labs/lab.ts";
 import { isMessage, isTimer, kindOf } from "../../../labs/parts/events.ts";
-import { lastWhere } from "../last_where.ts";
 
 /** A value's history over a run: the steps that change it, and the new values. */
 export interface Track {
@@ -100,7 +100,7 @@ export function leaderStateOf({ columns, state }: Pick<Lab["scope"], "columns" |
 
 /** The index of a track's value after a step; -1 before the track starts. */
 function indexAt({ steps }: Track, step: number): number {
-  return lastWhere(steps.length, (index) => (steps[index] as number) <= step);
+  return binarySearch(steps.length, (index) => (steps[index] as number) > step) - 1;
 }
 
 export function valueAt(track: Track, step: number): ScopeValue {

@@ -55,6 +55,8 @@ export interface SubmissionCheck extends Interpreted {
   /** The recognised run; `unknown` if none matches; null if the run was specified. */
   readonly recognised: RecognisedSubject | "unknown" | null;
   readonly guess: GuessedScenario | null;
+  /** The run that the file is named after, if its content points to another one. */
+  readonly named: Subject | null;
   /** The check of a dump or hash, with `guess` added to its report. */
   readonly ofDump: Verification;
   /** The check of digests or an event log. */
@@ -110,6 +112,7 @@ export function checkInputs(
     failure: describeJobError(restored.error ?? recognition.error),
     source: submission?.source ?? null,
     recognised: recognition.result?.recognised ?? null,
+    named: recognition.result?.named ?? null,
     guess,
     page: {
       ...EMPTY_STATE,
@@ -118,6 +121,7 @@ export function checkInputs(
     },
   };
   if (input === null || subject === null) return { ...known, ...UNCHECKED };
+  if (known.named !== null) return { ...known, ...UNCHECKED, run: "asked" };
   if (isBuiltIn(site, subject)) return { ...known, ...checkBuiltIn(known, subject, site, need) };
   const ofCustom = customLabOf(site, subject) ? checkCustom(submitted, subject, need) : IDLE;
   // A wrong output may equal another case's recording, so only the user can confirm such a match.

@@ -2,6 +2,7 @@ import { toBase64Url } from "../../../base/base64.ts";
 import { areEqual } from "../../../base/bytes.ts";
 import { joinList } from "../../../base/text/lists.ts";
 import type { PageState } from "../../../report/links/page_url.ts";
+import type { InputLayout } from "../../engine/protocol.ts";
 import {
   type Arrival,
   type CompareInputs,
@@ -16,11 +17,17 @@ export interface SavedComparison {
   readonly choices: string;
   /** The files to ask for if the store has lost them. */
   readonly names: readonly string[];
+  /** Layouts left from earlier files. The URL lacks them if they are set aside. */
+  readonly layouts?: readonly InputLayout[];
 }
 
 export function saveComparison(inputs: CompareInputs): SavedComparison {
-  const names = suppliedIn(inputs).map(({ name }) => name);
-  return { sources: inputs.sources.id, choices: inputs.choices.id, names };
+  const { sources, choices } = inputs;
+  const layouts = choices.layoutsFor?.length === 0 ? choices.layouts : [];
+  const names = suppliedIn(inputs).flatMap((item) =>
+    layouts.some((kept) => kept === item) ? [] : item.name,
+  );
+  return { sources: sources.id, choices: choices.id, names, layouts };
 }
 
 /**
@@ -36,14 +43,18 @@ export function restoreComparison(
   const sources = recall<CompareInputs["sources"]>(store, saved?.sources);
   const choices = recall<CompareInputs["choices"]>(store, saved?.choices);
   if (sources !== null && choices !== null) return { sources, choices };
-  if (files !== null) {
-    const id = `link ${files}`;
-    return withChoices(NO_COMPARE_INPUTS, { id, link: files, incoming: [{ id, link: files }] });
-  }
+  const { layouts = [], names = [] } = saved ?? {};
+  const id = `restored ${saved?.choices} ${files}`;
+  const restored = withChoices(NO_COMPARE_INPUTS, {
+    id,
+    layouts,
+    layoutsFor: layouts.length > 0 ? [] : null,
+  });
+  if (files !== null)
+    return withChoices(restored, { link: files, incoming: [{ id, link: files }] });
   if (saved !== undefined) {
-    if (saved.names.length === 0) return NO_COMPARE_INPUTS;
-    const refusal = `This page no longer has ${joinList(saved.names)}. Drop the files again.`;
-    return withChoices(NO_COMPARE_INPUTS, { id: refusal, refusal });
+    const refusal = `This page no longer has ${joinList(names)}. Drop the files again.`;
+    return names.length === 0 ? restored : withChoices(restored, { refusal });
   }
   const expecting = (inputs: CompareInputs, arrival: Arrival) => {
     const id = [inputs.choices.id, ...[dump, dump_b].map((bytes) => bytes && toBase64Url(bytes))];

@@ -1,11 +1,12 @@
 import { toBase64Url } from "../../../base/base64.ts";
-import type { PageState, Subject } from "../../../report/links/page_url.ts";
+import type { PageState } from "../../../report/links/page_url.ts";
 import { DUMP } from "../classify.ts";
 import type { SavedComparison } from "./compare_entry.ts";
 import { recall, type Store } from "./store.ts";
 import type {
   Chooser,
   HeldSet,
+  LikelyRun,
   PasteSource,
   SubmittedContent,
   SubmittedFile,
@@ -30,7 +31,7 @@ export interface EntryState {
   /** The id of the set that the file came with. */
   readonly set?: string | null;
   readonly source?: PasteSource | null;
-  readonly likely?: Subject | null;
+  readonly likely?: LikelyRun | null;
   /** The home page's selected lab and text. */
   readonly lab?: string;
   readonly text?: string;
@@ -95,7 +96,7 @@ function restoreContent(
   { file: saved = null, isHash }: EntryState,
   store: Store,
 ): SubmittedContent | null {
-  const file = recall<SubmittedFile>(store, saved?.id) ?? (dump && linkedDump(dump));
+  const file = recall<SubmittedFile>(store, saved?.id) ?? (dump && linkedDump(dump, saved?.name));
   if (file !== null) return { kind: "file", file };
   if (isHash && sha256 !== null) return { kind: "hash", sha256 };
   return (files ?? sha256 ?? saved) === null
@@ -103,7 +104,7 @@ function restoreContent(
     : { kind: "linked", files, sha256, finding, lost: saved };
 }
 
-function linkedDump(bytes: Uint8Array): SubmittedFile {
-  const [id, name] = [`linked ${toBase64Url(bytes)}`, "the linked dump"];
+function linkedDump(bytes: Uint8Array, name = "the linked dump"): SubmittedFile {
+  const id = `${name} ${toBase64Url(bytes)}`;
   return { id, name, bytes, size: bytes.length, appearance: DUMP, sha256: null, packed: null };
 }

@@ -28,15 +28,15 @@ export type IntakeEvent = { readonly id: string } & (
 
 export type Intake = IntakeEvent & { readonly context: IntakeContext };
 
-type IntakeResult = TextResult | CompareEvent;
-export type IntakeOutcome = Exclude<IntakeResult, { type: "choices" }>;
+type IntakeResult = TextResult | CompareEvent | { readonly type: "waiting" };
+export type IntakeOutcome = Exclude<IntakeResult, { type: "choices" | "waiting" }>;
 
 /** Reads an intake. Refused files take away the old verdict, but refused text changes nothing. */
 export function intakeJob(intake: Intake, site: Site): Job<IntakeResult, IntakeOutcome> {
   return {
     key: jobKey("intake", intake.id),
     run: (engine) => read(intake, site, engine),
-    toEvent: (result) => (result.type === "choices" ? null : result),
+    toEvent: (result) => (result.type === "choices" || result.type === "waiting" ? null : result),
     ...(intake.type === "dropped" && {
       toFailureEvent: (error) => ({
         type: "submitted",
@@ -68,12 +68,7 @@ async function read(intake: Intake, site: Site, engine: CallEngine): Promise<Int
       const bytes = await engine("example", { subject });
       // On a run's own page, the example is of the run that the user chose.
       const run: ChosenRun = context.chosen ?? { subject, chooser: "example" };
-      return readers.submitFile(
-        await readers.holdFile({ name: "example.bin", bytes }),
-        run,
-        site,
-        {},
-      );
+      return readers.submitFile(await readers.holdFile({ name: "example.bin", bytes }), run);
     }
   }
 }

@@ -1,5 +1,4 @@
 import { InputText } from "../../../base/text/input_text.ts";
-import { namesRun } from "../../../report/links/page_url.ts";
 import { readInputFile } from "../../engine/read_file.ts";
 import { classify, type DroppedRoot } from "../classify.ts";
 import type { CompareEvent } from "../compare/compare_inputs.ts";
@@ -7,10 +6,10 @@ import type { Root } from "../roots.ts";
 import type { CallEngine } from "./jobs.ts";
 import { EVENTS_FILE, holdFile, submitFile } from "./read_file.ts";
 import { readSet } from "./read_set.ts";
-import { chosenRun, readFlags } from "./read_text.ts";
-import { hasOwnFormat, type Site } from "./site.ts";
+import { readFlags, statedRun } from "./read_text.ts";
+import { customLabsFor, hasOwnFormat, type Site } from "./site.ts";
 import { newId } from "./store.ts";
-import type { Chose, ChosenRun, IntakeContext, Submitted } from "./verify_inputs.ts";
+import type { Chose, IntakeContext, Submitted } from "./verify_inputs.ts";
 
 /** Larger files aren't searched for a command. */
 const MAX_COMMAND_BYTES = 4_096;
@@ -21,20 +20,17 @@ export async function readDrop(
   context: IntakeContext,
   site: Site,
   engine: CallEngine,
-): Promise<Submitted | Chose | CompareEvent> {
+): Promise<Submitted | Chose | CompareEvent | { readonly type: "waiting" }> {
   const { likely } = context;
   const comparison = { type: "compare/dropped", id: newId(), roots } as const;
   const drop = classify(await Promise.all(roots.map(withText)), likely, site);
   if (drop.kind === "comparison") return comparison;
-  const chosen = await chosenRun(context, site, engine);
-  if (drop.kind === "several") {
-    const stated = await statedRunFor(roots, chosen, site, engine);
-    const set = await readSet(roots, { stated, likely }, site, engine);
-    const folder = set === null ? await readFolderDump(roots, context, site, engine) : null;
-    return folder
-      ? submitFile(await holdFile(folder), chosen, site, { likely })
-      : (set ?? comparison);
-  }
+  const chosen = await statedRun(context, site, engine);
+  if (chosen === "invalid") return { type: "waiting" };
+  const folder = await readFolderDump(roots, { chosen, likely }, site, engine);
+  if (folder !== null) return submitFile(await holdFile(folder), chosen, { likely });
+  if (drop.kind === "several")
+    return (await readSet(roots, { chosen, likely }, site, engine)) ?? comparison;
   const { file, command } = drop;
   if (file === null)
     return { type: "chose", run: await readFlags(command ?? "", null, site, engine) };
@@ -46,25 +42,8 @@ export async function readDrop(
   ) {
     throw new Error(`${file.name} is empty. Check your program's exit code.`);
   }
-  const submitted = submitFile(await holdFile(await readInputFile(file)), chosen, site, { likely });
-  if (command === null) return submitted;
-  return readFlags(command, null, site, engine).then(
-    (run) => ({ ...submitted, run }),
-    ({ message }: Error) => ({ ...submitted, run: null, notice: message }),
-  );
-}
-
-/** The run that the user stated for each of several files. A preselected scenario doesn't count. */
-async function statedRunFor(
-  roots: readonly Root[],
-  chosen: ChosenRun | null,
-  site: Site,
-  engine: CallEngine,
-): Promise<ChosenRun | null> {
-  if (chosen === null || !namesRun(chosen.subject)) return null;
-  const { subject } = chosen;
-  const mayBeOneDump = roots.length === 1 && hasOwnFormat(site, subject);
-  return mayBeOneDump && (await engine("expects_folder", { subject })) ? null : chosen;
+  const run = command === null ? chosen : await readFlags(command, null, site, engine);
+  return submitFile(await holdFile(await readInputFile(file)), run, { likely });
 }
 
 async function withText(root: Root): Promise<DroppedRoot> {
@@ -74,20 +53,20 @@ async function withText(root: Root): Promise<DroppedRoot> {
   return { ...root, text: input === null ? "" : new InputText(input.bytes).text };
 }
 
-/** Reads a single folder as one dump, if its lab is selected or a custom lab expects exactly that. */
+/** Reads a single folder as one dump, if its lab's dumps are folders or a lab expects exactly it. */
 async function readFolderDump(
   [root, other]: readonly Root[],
-  { likely }: IntakeContext,
+  { chosen, likely }: IntakeContext,
   site: Site,
   engine: CallEngine,
 ) {
-  if (!root?.isFolder || other !== undefined || site.served.length === 0) return null;
+  const labs = customLabsFor(site, likely);
+  if (!root?.isFolder || other !== undefined || labs.length === 0) return null;
   const read = async () => ({ name: root.name, bytes: await engine("folder_dump", root) });
-  if (hasOwnFormat(site, likely)) return read();
-  const folder = await read().catch(() => null);
-  const labs = site.served.map(({ id }) => id);
-  if (folder === null) return null;
-  return (
-    (await engine("recognise_served", { labs, selected: undefined, submission: folder })) && folder
-  );
+  const subject = chosen?.subject ?? likely;
+  if (subject && hasOwnFormat(site, subject) && (await engine("expects_folder", { subject })))
+    return read();
+  const submission = await read().catch(() => null);
+  const input = submission && { labs, selected: undefined, submission };
+  return input && (await engine("recognise_served", input)) && submission;
 }

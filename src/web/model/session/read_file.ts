@@ -4,10 +4,9 @@ import { InputText } from "../../../base/text/input_text.ts";
 import { hashInFile } from "../../../base/text/sent_instead.ts";
 import type { InputFile } from "../../engine/protocol.ts";
 import { loadStoredDump } from "../../engine/stored_dumps.ts";
-import { type Appearance, DUMP, isOfOtherLab } from "../classify.ts";
+import { type Appearance, DUMP } from "../classify.ts";
 import { packFiles, unpackFiles } from "../compare/packed_files.ts";
 import { detectRunLog } from "../run_log.ts";
-import type { Site } from "./site.ts";
 import { newId } from "./store.ts";
 import type {
   ChosenRun,
@@ -44,18 +43,12 @@ export async function holdFile(
   return { ...file, id: newId(), size, appearance, sha256, packed };
 }
 
-/** Submits a file for `run`, unless it is a dump of another lab. */
 export function submitFile(
   file: SubmittedFile,
   run: ChosenRun | null,
-  site: Site,
-  details: Omit<UserSubmission, "content">,
+  details: Omit<UserSubmission, "content"> = {},
 ): Submitted {
-  return {
-    type: "submitted",
-    run: run !== null && isOfOtherLab(file.bytes, run.subject, site) ? null : run,
-    submission: { content: { kind: "file", file }, ...details },
-  };
+  return { type: "submitted", run, submission: { content: { kind: "file", file }, ...details } };
 }
 
 /** Finds a link's file. Returns null if the link has only a hash, whose dump isn't stored. */

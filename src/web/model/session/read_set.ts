@@ -1,34 +1,33 @@
 import { LIMITS } from "../../../base/limits.ts";
-import { defaultSubject, formatOtherDumps, type Subject } from "../../../report/links/page_url.ts";
+import {
+  defaultSubject,
+  formatOtherDumps,
+  namesRun,
+  type Subject,
+} from "../../../report/links/page_url.ts";
 import type { InputFile, SetDump } from "../../engine/protocol.ts";
 import { readInputFile } from "../../engine/read_file.ts";
-import { DUMP, isOfOtherLab, readAs, startsWithMagic } from "../classify.ts";
+import { DUMP, readAs, startsWithMagic } from "../classify.ts";
 import type { Root } from "../roots.ts";
 import type { CallEngine } from "./jobs.ts";
-import { appearanceOf, EVENTS_FILE, holdFile } from "./read_file.ts";
-import { isBuiltIn, type Site } from "./site.ts";
+import { appearanceOf, EVENTS_FILE, holdFile, submitFile } from "./read_file.ts";
+import { customLabsFor, isBuiltIn, type Site } from "./site.ts";
 import { newId } from "./store.ts";
 import {
-  type ChosenRun,
   type DumpInSet,
   type HeldSet,
   hasRun,
+  type IntakeContext,
   type Submitted,
 } from "./verify_inputs.ts";
 
 /** No built-in lab lists more scenarios than this. */
 const MAX_DUMPS = 100;
 
-interface SetContext {
-  /** The run that the user selected, typed or linked. */
-  readonly stated: ChosenRun | null;
-  readonly likely: Subject | null;
-}
-
 /** Opens dropped files as several dumps of one lab. Returns null if they aren't such a set. */
 export async function readSet(
   roots: readonly Root[],
-  context: SetContext,
+  context: IntakeContext,
   site: Site,
   engine: CallEngine,
 ): Promise<Submitted | null> {
@@ -73,13 +72,12 @@ export async function openSetDump(
   site: Site,
 ): Promise<Submitted> {
   const { name, dump, lab, scenario, isSure, isNamed, events, hasWrongEvents } = setDump;
-  const subject = { ...defaultSubject(lab), scenario };
+  const subject = defaultSubject(lab, scenario);
   const guess = isNamed || scenario === null ? null : { id: scenario, others: [] };
   const run = set.run ?? (isSure ? ({ subject, chooser: "guess", guess } as const) : null);
-  const submit = async (input: InputFile, beside: string | null): Promise<Submitted> => {
+  const submit = async (input: InputFile, beside: string | null) => {
     const file = await holdFile(input, input.bytes === dump ? DUMP : undefined);
-    const content = { kind: "file", file } as const;
-    return { type: "submitted", run, submission: { content, set, beside, likely: subject } };
+    return submitFile(file, run, { set, beside, likely: subject });
   };
   let notice: string | null = null;
   try {
@@ -98,11 +96,11 @@ export async function openSetDump(
 
 /**
  * Reads a folder's files as dumps in one lab; null if they aren't. The stated run applies to all of
- * them, unless each is named after a different scenario.
+ * them, unless each is named after a different scenario of its lab.
  */
 async function readDumps(
   all: readonly File[],
-  context: SetContext,
+  context: IntakeContext,
   site: Site,
   engine: CallEngine,
 ): Promise<HeldSet | null> {
@@ -112,10 +110,20 @@ async function readDumps(
   if (candidates.length > MAX_DUMPS || isLarge) return null;
   const sorted = candidates.toSorted((a, b) => a.name.localeCompare(b.name));
   const files = await Promise.all(sorted.map((file) => readInputFile(file)));
-  const recognised = await recogniseSet(files, context, site, engine);
-  const areNamed = recognised?.dumps.every(({ isNamed }) => isNamed);
-  const { stated } = context;
-  const run = stated !== null && !areNamed && mayBeFrom(files, stated, site) ? stated : null;
+  const { chosen, likely } = context;
+  // A preselected scenario doesn't count as stated.
+  const stated = chosen !== null && namesRun(chosen.subject) ? chosen : null;
+  const recognised = await recogniseSet(files, { chosen: stated, likely }, site, engine);
+  const statedLab = stated?.subject.lab ?? (likely?.isLabStated && likely.lab);
+  const isOtherLab = recognised !== null && statedLab && recognised.lab !== statedLab;
+  if (isOtherLab && stated === null) {
+    const advice = "To check them in their own lab, drop them on the home page.";
+    throw new Error(`These are dumps of ${recognised.lab}, but you chose ${statedLab}. ${advice}`);
+  }
+  const areNamed = !isOtherLab && recognised?.dumps.every(({ isNamed }) => isNamed);
+  const isDump = (file: InputFile) =>
+    readAs(appearanceOf(file), stated?.subject ?? null, site).kind === "dump";
+  const run = !areNamed && files.length > 1 && files.every(isDump) ? stated : null;
   const found = run === null ? recognised : await checkEach(files, run.subject, site, engine);
   if (found === null) return null;
   const { lab } = found;
@@ -130,7 +138,7 @@ async function readDumps(
   const areCorrect = dumps.filter(hasRun).every(({ isCorrect }) => isCorrect);
   for (const [i, setDump] of dumps.entries()) {
     if (!areCorrect || !hasRun(setDump) || setDump.events === null) continue;
-    const subject = run?.subject ?? { ...defaultSubject(lab), scenario: setDump.scenario };
+    const subject = run?.subject ?? defaultSubject(lab, setDump.scenario);
     const isCorrect = await areEventsCorrect(setDump.events, subject, engine).catch(() => false);
     dumps[i] = { ...setDump, hasWrongEvents: !isCorrect };
   }
@@ -140,11 +148,11 @@ async function readDumps(
 /** Finds each file's scenario by its name or content. Returns null unless they all differ. */
 async function recogniseSet(
   files: readonly InputFile[],
-  { stated, likely }: SetContext,
+  { chosen, likely }: IntakeContext,
   site: Site,
   engine: CallEngine,
 ): Promise<{ lab: string; dumps: SetDump[] } | null> {
-  const labs = site.served.map(({ id }) => id);
+  const labs = customLabsFor(site, likely);
   const custom =
     labs.length > 0 && (await engine("served_set", { labs, selected: likely?.lab, files }));
   if (custom) return custom.dumps && { lab: custom.lab, dumps: custom.dumps };
@@ -154,18 +162,9 @@ async function recogniseSet(
     ),
   )?.id;
   if (lab === undefined || files.some((file) => appearanceOf(file).kind !== "dump")) return null;
-  const input = { lab, files, allowsBareNames: stated !== null };
+  const input = { lab, files, allowsBareNames: chosen !== null };
   const dumps = await engine("dump_set", input).catch(() => null);
   return dumps && { lab, dumps };
-}
-
-/** False for fewer than two files, for hashes or logs, and for the dumps of another lab. */
-function mayBeFrom(files: readonly InputFile[], { subject }: ChosenRun, site: Site): boolean {
-  return (
-    files.length > 1 &&
-    files.every((file) => readAs(appearanceOf(file), subject, site).kind === "dump") &&
-    !files.every(({ bytes }) => isOfOtherLab(bytes, subject, site))
-  );
 }
 
 async function checkEach(

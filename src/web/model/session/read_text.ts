@@ -36,9 +36,12 @@ export async function readText(
   site: Site,
   engine: CallEngine,
 ): Promise<TextResult> {
-  const chosen = known === null ? await chosenRun(context, site, engine) : null;
+  const stated = known === null ? await statedRun(context, site, engine) : null;
+  const chosen = stated === "invalid" ? null : stated;
   const pasteContext = describePage({ ...context, chosen }, site);
   const action = known ?? (await interpretPaste(text, pasteContext, engine));
+  if (stated === "invalid" && action.kind !== "link" && action.kind !== "flags")
+    throw new Error("Correct or remove your flags, then paste this again.");
   const { likely } = context;
   const runOf = (subject: Subject | null): ChosenRun | null =>
     subject === null ? chosen : { subject, chooser: "flags" };
@@ -47,12 +50,12 @@ export async function readText(
     case "link":
       return { type: "linked", fragment: action.fragment };
     case "run-log":
-      return submitFile(await holdFile(pasted), chosen, site, { likely });
+      return submitFile(await holdFile(pasted), chosen, { likely });
     case "dump":
-      return submitFile(await holdFile(pasted, DUMP), chosen, site, { likely });
+      return submitFile(await holdFile(pasted, DUMP), chosen, { likely });
     case "listing": {
       const file = await holdFile({ name: "the decoded hex listing", bytes: action.dump }, DUMP);
-      return submitFile(file, runOf(action.subject), site, { likely, source: { kind: "listing" } });
+      return submitFile(file, runOf(action.subject), { likely, source: { kind: "listing" } });
     }
     case "hash": {
       const content = { kind: "hash", sha256: action.sha256 } as const;
@@ -79,14 +82,13 @@ export async function readText(
   }
 }
 
-/** The run for a new submission: the one already chosen, or that of the flags in the box. */
-export async function chosenRun(context: IntakeContext, site: Site, engine: CallEngine) {
-  const { chosen, typed } = context;
-  if (!typed?.trim()) return chosen;
-  const { labs, lab } = describePage(context, site);
-  if (readPaste(typed, labs).kind !== "flags") return chosen;
-  // The box itself says what is wrong with invalid flags.
-  return readFlags(typed, lab, site, engine).catch(() => chosen);
+/** The run for a new submission: that of the typed flags, or else the one already chosen. */
+export async function statedRun({ chosen, typed }: IntakeContext, site: Site, engine: CallEngine) {
+  const labs = [...site.served, ...site.labs];
+  if (!typed?.text.trim() || readPaste(typed.text, labs).kind !== "flags") return chosen;
+  const lab = labs.find(({ id }) => id === typed.lab) ?? null;
+  // The field itself says what is wrong with invalid flags.
+  return readFlags(typed.text, lab, site, engine).catch(() => "invalid" as const);
 }
 
 /** Finds the run of a command, or of flags for `lab`. Rejects with a user-facing error. */
@@ -128,8 +130,9 @@ export function lookUpFlags(text: string, lab: LabPreview | ServedPreview, engin
   return engine("hash_of_flags", { lab: "total" in lab ? lab : lab.id, text });
 }
 
-function describePage({ chosen, likely, typed }: IntakeContext, site: Site): PasteContext {
+function describePage({ chosen, likely }: IntakeContext, site: Site): PasteContext {
   const labs = [...site.served, ...site.labs];
   const lab = labs.find(({ id }) => id === likely?.lab) ?? (site.labs[0] as LabPreview);
-  return { labs, lab, isLabOpen: typed === null, chosen: chosen?.subject ?? null, isTyped: false };
+  const isLabOpen = likely?.isLabStated !== undefined;
+  return { labs, lab, isLabOpen, chosen: chosen?.subject ?? null, isTyped: false };
 }

@@ -1,6 +1,7 @@
 import { usualLabId } from "../../../labs/usual_names.ts";
 import type { LabPreview, ServedPreview } from "../../../report/links/lab_previews.ts";
 import { type PageState, parseFragment, type Subject } from "../../../report/links/page_url.ts";
+import type { LikelyRun } from "./verify_inputs.ts";
 
 /** What the oracle offers. It doesn't change while the page is open. */
 export interface Site {
@@ -30,6 +31,11 @@ export function isBuiltIn({ labs }: Site, run: Subject | null): boolean {
 
 export function customLabOf({ served }: Site, run: Subject | null): ServedPreview | undefined {
   return served.find(({ id }) => id === run?.lab);
+}
+
+/** The ids of the custom labs in which a submission may be recognised. */
+export function customLabsFor({ served }: Site, likely: LikelyRun | null): string[] {
+  return served.map(({ id }) => id).filter((id) => !likely?.isLabStated || id === likely.lab);
 }
 
 /** Whether the run is of a custom lab that has nothing in common with the built-in labs. */

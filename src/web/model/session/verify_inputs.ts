@@ -33,6 +33,12 @@ export function isLasting({ chooser }: ChosenRun): boolean {
   return chooser !== "example" && chooser !== "guess";
 }
 
+/** The run or lab that is on screen. */
+export interface LikelyRun extends Subject {
+  /** Whether the user chose the lab, so that no other may be recognised. Absent on the home page. */
+  readonly isLabStated?: boolean;
+}
+
 export interface UserSubmission {
   readonly content: SubmittedContent;
   /** Set if the content was extracted from pasted text. */
@@ -42,7 +48,7 @@ export interface UserSubmission {
   /** The results of the set's other dumps, as in a link. */
   readonly beside?: string | null;
   /** The run or lab that was on screen when this was submitted. Recognition falls back on it. */
-  readonly likely?: Subject | null;
+  readonly likely?: LikelyRun | null;
 }
 
 export type SubmittedContent =
@@ -113,16 +119,18 @@ export interface IntakeContext {
   /** The run that a new submission is checked against; null if it has to be recognised. */
   readonly chosen: ChosenRun | null;
   /** The open run, or the lab that the home page has selected. */
-  readonly likely: Subject | null;
-  /** The text in the home page's box; null on other pages. */
-  readonly typed: string | null;
+  readonly likely: LikelyRun | null;
+  readonly typed?: TypedText;
+}
+
+/** The text in the home page's box or in Verify's field for flags, and the lab selected there. */
+export interface TypedText {
+  readonly lab: string;
+  readonly text: string;
 }
 
 /** Submits a hash from a pasted log. Its run lasts only if the log's flags specify it. */
-export function submitLoggedHash(
-  source: LogSource,
-  { chosen, likely }: Omit<IntakeContext, "typed">,
-): Submitted {
+export function submitLoggedHash(source: LogSource, { chosen, likely }: IntakeContext): Submitted {
   const { sha256, run: logged } = source;
   const isChosen = logged === null || (chosen && isSameRun(chosen.subject, logged.subject));
   const chooser = logged?.source === "flags" ? "flags" : "guess";

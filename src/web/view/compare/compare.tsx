@@ -3,19 +3,17 @@ import { joinList } from "../../../base/text/lists.ts";
 import type { InputFile } from "../../engine/protocol.ts";
 import type { Sources } from "../../model/compare/compare_inputs.ts";
 import { exampleFiles } from "../../model/compare/example_files.ts";
-import { NO_FILES, type WholeResult } from "../../model/compare/packed_files.ts";
+import { NO_FILES } from "../../model/compare/packed_files.ts";
 import "../../style/compare.css";
 import { Alert } from "../parts/alert.tsx";
 import { TwoFilesExample } from "../parts/example_link.tsx";
 import { ComparisonResult } from "./compare_result.tsx";
 import { useFieldNamesWhileEditing } from "./edited_layout.ts";
-import { FileGroups } from "./file_groups.tsx";
-import { FileSlot, SlotButton } from "./file_slot.tsx";
-import { FolderList, FoldersButton } from "./folders.tsx";
+import { FileSlot, FoldersButton, SlotButton } from "./file_slot.tsx";
 import { LayoutButtons, LayoutEditor } from "./layout_editor.tsx";
 import { OptionControls } from "./option_controls.tsx";
+import { OverallResult } from "./overall_result.tsx";
 import { PairProgress } from "./progress.tsx";
-import { RecordedDumps } from "./recorded_dumps.tsx";
 import { useCompare } from "./use_compare.ts";
 
 /** Compares two or more files of any program, or all files of two folders. */
@@ -27,9 +25,9 @@ export function CompareView() {
   const { compared, error = null, percent = null } = comparison;
   const isPair = sources.kind === "pair";
   const files = isPair ? sources.files : NO_FILES.files;
-  const linkedWhole = isPair ? sources.whole : undefined;
+  const isLinked = isPair && sources.linked !== undefined;
   const hasNoFiles = isPair && files.every((file) => file === null);
-  const isEmpty = hasNoFiles && layouts.length === 0 && linkedWhole === undefined;
+  const isEmpty = hasNoFiles && layouts.length === 0 && !isLinked;
   const isComplete = !isPair || !files.includes(null);
   // The paste fields stay visible, so that the user can go on typing.
   const hasPasted = files.some((file) => file?.isPasted);
@@ -44,9 +42,7 @@ export function CompareView() {
           also drop two folders, or more than two files. Your files stay in your browser.
         </p>
       )}
-      {linkedWhole !== undefined && <LinkedWhole {...linkedWhole} {...{ hasNoFiles }} />}
-      <FolderList />
-      <FileGroups />
+      <OverallResult />
       <div class="intake">
         {(!isComplete || hasPasted) && (
           <div class="slots">
@@ -117,12 +113,11 @@ export function CompareView() {
           </button>
         </p>
       )}
-      {hasNoFiles && layouts.length > 0 && linkedWhole === undefined && (
+      {hasNoFiles && layouts.length > 0 && !isLinked && (
         <p class="about">
           <b>{layoutNames}</b> loaded. Drop a dump to see its fields, or two dumps to compare them.
         </p>
       )}
-      <RecordedDumps />
       <Alert text={error} />
       {isEmpty && (
         <p class="examples hint">
@@ -137,21 +132,6 @@ export function CompareView() {
         <LayoutEditor edited={edited} />
       </ComparisonResult>
     </div>
-  );
-}
-
-/** The result of a comparison that had more files than its link holds. */
-function LinkedWhole({ lines, hasNoFiles }: WholeResult & { hasNoFiles: boolean }) {
-  const [headline, ...details] = lines;
-  return (
-    <section class="linked-whole" aria-label="The overall result">
-      <h2>{headline}</h2>
-      {details.length > 0 && <pre>{details.join("\n")}</pre>}
-      <p class="note">
-        This overall result comes from the link, which has {hasNoFiles ? "none" : "only two"} of the
-        files. Drop them all to compare them again.
-      </p>
-    </section>
   );
 }
 

@@ -2,10 +2,10 @@ import { useMemo, useState } from "preact/hooks";
 import { utf8Bytes } from "../../../base/utf8_bytes.ts";
 import type { InputFile } from "../../engine/protocol.ts";
 import type { Slot } from "../../model/compare/compare_drop.ts";
-import { looseRoot } from "../../model/roots.ts";
+import { folderRoot, looseRoot, type Root } from "../../model/roots.ts";
 import { FilesButton } from "../parts/drop.tsx";
 import { useCompare } from "./use_compare.ts";
-import { usePause } from "./use_pause.ts";
+import { useDraft } from "./use_draft.ts";
 
 interface SlotProps {
   readonly side: 0 | 1;
@@ -30,6 +30,21 @@ export function SlotButton({
   return <FilesButton {...button} isSingle={slot === 0 || slot === 1} onFiles={onFiles} />;
 }
 
+/** Asks for two folders in turn, because a browser's dialog selects only one. */
+export function FoldersButton() {
+  const { act } = useCompare();
+  const [first, setFirst] = useState<Root | null>(null);
+  const take = (files: readonly File[]) => {
+    setFirst(first === null ? folderRoot(files) : null);
+    if (first !== null) act({ type: "compare/dropped", roots: [first, folderRoot(files)] });
+  };
+  return (
+    <FilesButton isFolder onFiles={take}>
+      {first === null ? "Choose two folders…" : `Choose the folder to compare with ${first.name}…`}
+    </FilesButton>
+  );
+}
+
 /** The input for one of the two files: a file picker, and a field for pasting bytes. */
 export function FileSlot({ side, file, isPrimary, error }: SlotProps) {
   const { act } = useCompare();
@@ -37,10 +52,7 @@ export function FileSlot({ side, file, isPrimary, error }: SlotProps) {
   const errorId = `paste-error-${letter}`;
   const chosen = file?.isPasted ? null : file;
   const text = useMemo(() => (file?.isPasted ? new TextDecoder().decode(file.bytes) : ""), [file]);
-  /** Text that the session doesn't have yet. */
-  const [draft, setDraft] = useState<string | null>(null);
-  const onType = usePause((typed) => {
-    setDraft(null);
+  const field = useDraft(text, (typed) => {
     const pasted = { name: letter, bytes: utf8Bytes(typed), isPasted: true };
     act({ type: "compare/pasted", side, file: typed.trim() === "" ? null : pasted });
   });
@@ -65,14 +77,8 @@ export function FileSlot({ side, file, isPrimary, error }: SlotProps) {
           aria-describedby={error === null ? undefined : errorId}
           placeholder="or paste hex, base64 or a list of numbers"
           rows={3}
-          autocomplete="off"
           autocapitalize="off"
-          spellcheck={false}
-          value={draft ?? text}
-          onInput={({ currentTarget: { value } }) => {
-            setDraft(value);
-            onType(value);
-          }}
+          {...field}
         />
       )}
       {error !== null && (

@@ -1,8 +1,9 @@
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useRef } from "preact/hooks";
 import type { InputLayout } from "../../engine/protocol.ts";
 import { DownloadButton } from "../parts/copy.tsx";
+import { NewTabLink } from "../parts/marked_text.tsx";
 import { useCompare } from "./use_compare.ts";
-import { usePause } from "./use_pause.ts";
+import { useDraft } from "./use_draft.ts";
 
 /** Detects a C, C++ or Rust struct that was pasted instead of a layout. */
 const STRUCT = /^[^#\n]*\bstruct\s*(\w+\s*)?\{/m;
@@ -72,21 +73,10 @@ function Editor({ name, text }: InputLayout) {
     const layouts = choices.layouts.flatMap((layout) => (layout.name === name ? by : layout));
     act({ type: "compare/layouts", layouts });
   };
-  const [draft, setDraft] = useState(text);
+  const field = useDraft(text, (typed) => replace([{ name, text: typed }]));
   const area = useRef<HTMLTextAreaElement>(null);
   // Move the focus here, because the button that opens the editor is above the result.
   useEffect(() => area.current?.focus(), []);
-  // Replace the draft if `text` changes externally, as when a file is dropped. Ignore the echo of
-  // our own edit, because the user may have typed more since.
-  const applied = useRef(text);
-  useEffect(() => {
-    if (text !== applied.current) setDraft(text);
-    applied.current = text;
-  }, [text]);
-  const onType = usePause((typed) => {
-    applied.current = typed;
-    replace([{ name, text: typed }]);
-  });
   return (
     <>
       <textarea
@@ -95,24 +85,16 @@ function Editor({ name, text }: InputLayout) {
         aria-label={`The layout ${name}`}
         aria-invalid={hasError}
         aria-describedby={hasError ? "layout-error" : undefined}
-        autocomplete="off"
-        spellcheck={false}
-        value={draft}
-        onInput={({ currentTarget: { value } }) => {
-          setDraft(value);
-          onType(value);
-        }}
+        {...field}
       />
       <div class="actions">
-        <DownloadButton name={name} content={draft}>
+        <DownloadButton name={name} content={field.value}>
           Save
         </DownloadButton>
         <button type="button" onClick={() => replace([])}>
           Remove<span class="unseen"> {name}</span>
         </button>
-        <a href="https://doc.kaitai.io/user_guide.html" target="_blank" rel="noreferrer">
-          Kaitai Struct syntax
-        </a>
+        <NewTabLink href="https://doc.kaitai.io/user_guide.html">Kaitai Struct syntax</NewTabLink>
       </div>
     </>
   );

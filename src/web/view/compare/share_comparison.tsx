@@ -1,30 +1,48 @@
-import { EMPTY_STATE, fragmentOf } from "../../../report/links/page_url.ts";
+import { useRef } from "preact/hooks";
 import type { Report } from "../../../report/schema.ts";
 import { renderText } from "../../../report/text.ts";
 import type { InputFile } from "../../engine/protocol.ts";
 import type { CompareOutcome } from "../../model/compare/comparison.ts";
-import type { PackedLink, WholeResult } from "../../model/compare/packed_files.ts";
+import { describeOptions, NO_FILES, type WholeResult } from "../../model/compare/packed_files.ts";
+import { addressOf, Outdated } from "../parts/copy.tsx";
 import { ResultDetails, Share, withLink } from "../parts/share.tsx";
+import { useCompare } from "./use_compare.ts";
 
-/** Offers the link and the report. Neither shows a match for a pair if the whole doesn't match. */
-export function ShareComparison({
-  comparison: { compared, whole, set },
-  link: { text, hasFiles },
-  files,
-  diagnosed,
-  isDiagnosing,
-}: {
-  comparison: CompareOutcome;
-  link: PackedLink;
+interface ShareProps {
+  readonly comparison: CompareOutcome;
   /** The compared pair, with the expected side first. */
-  files: readonly InputFile[];
+  readonly files: readonly InputFile[];
   /** Verify's report for a known scenario, which has the cause. */
-  diagnosed: Report | undefined;
-  isDiagnosing: boolean;
-}) {
-  const link =
-    text && `${location.origin}/${fragmentOf({ ...EMPTY_STATE, tab: "compare", files: text })}`;
-  const hasLayout = Boolean(set?.layouts.length);
+  readonly diagnosed: Report | undefined;
+  readonly isDiagnosing: boolean;
+}
+
+/** Keeps the buttons while the same files are compared again. A click then gets the new result. */
+export function ShareComparison(props: ShareProps) {
+  const { sources, layoutError } = useCompare();
+  const { link, set, compared, percent, error } = props.comparison;
+  const isEmpty = set?.files.every((file) => file === null);
+  const isReady = link !== undefined && percent === undefined && (compared != null || isEmpty);
+  const isEdited = sources.kind === "pair" && sources.files.some((file) => file?.isPasted);
+  const owner = isEdited ? "pasted text" : sources.id;
+  const last = useRef({ owner: "", props });
+  if (isReady) last.current = { owner, props };
+  const hasFailed = !isReady && (error ?? layoutError) != null;
+  if (hasFailed || last.current.owner !== owner) return null;
+  return (
+    <Outdated.Provider value={isReady ? null : "loading"}>
+      <ShareResult {...last.current.props} />
+    </Outdated.Provider>
+  );
+}
+
+/** Offers the link and the report. A matching pair never stands for a larger comparison. */
+function ShareResult({ comparison, files, diagnosed, isDiagnosing }: ShareProps) {
+  const { compared, whole, set = NO_FILES } = comparison;
+  const { text = null, hasFiles = false } = comparison.link ?? {};
+  const link = text && addressOf({ tab: "compare", files: text });
+  const options = describeOptions(set, whole);
+  const hasLayout = set.layouts.length > 0;
   const holds =
     link === null
       ? "These files are too large for a link."
@@ -33,12 +51,17 @@ export function ShareComparison({
   // Only a built-in lab's dumps can't hold secrets. A report on other files must include neither
   // the files nor the link, which contains them.
   const embedsFiles = compared?.lab?.replacement === null && !hasLayout && whole === undefined;
-  const toShare = (report: Report) => withWhole(withLink(report, embedsFiles ? link : null), whole);
+  const part = whole ? [`this pair is part of a larger comparison: ${whole.lines[0]}`] : [];
+  const toShare = (report: Report) => {
+    const notes = [...part, ...options, ...(report.notes ?? [])];
+    return { ...withLink(report, embedsFiles ? link : null), ...(notes.length > 0 && { notes }) };
+  };
   const report = compared?.report;
-  if (whole !== undefined && (report === undefined || isOutranked(report, whole))) {
+  if (whole !== undefined && (report === undefined || report.verdict === "match")) {
+    const all = { ...whole, lines: [...whole.lines, ...options] };
     return (
       <>
-        <Share {...common} text={() => textOfWhole(whole)} report={() => htmlOfWhole(whole)} />
+        <Share {...common} text={() => textOfWhole(all)} report={() => htmlOfWhole(all)} />
         {report !== undefined && <ResultDetails {...{ report }} shared={null} name="diff" />}
       </>
     );
@@ -62,22 +85,11 @@ export function ShareComparison({
   );
 }
 
-/** Whether a pair matches, although the comparison that it is a part of doesn't. */
-export function isOutranked(report: Report, whole: WholeResult | undefined): boolean {
-  return report.verdict === "match" && whole !== undefined && whole.verdict !== "match";
-}
-
 function describeLink(hasFiles: boolean, hasLayout: boolean, whole?: WholeResult): string {
   if (whole === undefined) return `both files${hasLayout ? " and the layout" : ""}`;
   if (!hasFiles)
     return `the overall result and its ${hasLayout ? "layout and " : ""}options, but no files`;
   return `this pair${hasLayout ? " with its layout" : ""} plus the overall result`;
-}
-
-function withWhole(report: Report, whole: WholeResult | undefined): Report {
-  if (whole === undefined) return report;
-  const note = `this pair is part of a larger comparison: ${whole.lines[0]}`;
-  return { ...report, notes: [note, ...(report.notes ?? [])] };
 }
 
 function textOfWhole({ verdict, lines }: WholeResult): string {

@@ -1,6 +1,7 @@
 import { describeContents } from "../../model/explore/message_contents.ts";
 import type { DrawnEvent } from "../../model/explore/story_event.ts";
-import { SectionLink, withoutHyphenBreaks } from "../parts/rule_text.tsx";
+import { withoutHyphenBreaks } from "../parts/marked_text.tsx";
+import { SectionLink } from "../parts/rule_text.tsx";
 
 type Message = DrawnEvent["messages"][number] | undefined;
 

@@ -1,4 +1,4 @@
-import { useMemo, useRef, useState } from "preact/hooks";
+import { useMemo, useState } from "preact/hooks";
 import type { Subject } from "../../../report/links/page_url.ts";
 import { firstActiveStep } from "../../model/explore/moment.ts";
 import "../../style/explore.css";
@@ -31,14 +31,12 @@ export function ExploreView() {
   const { run, isStale, error } = useLoadedRun({ subject, unplugged, bug });
   const [isFolded, setFolded] = useState(true);
   const editor = useCutEditor({ subject, unplugged }, setFolded);
-  const shownTick = useRef<number | null>(null);
   const root = useFocusRecovery<HTMLDivElement>();
   const isLoading = isStale && error === null;
   const choose = (next: Subject) => {
     setFolded(next.scenario !== null);
     const kept = next.lab === lab.id ? { unplugged, bug } : { unplugged: null, bug: null };
-    const hasNewFlags = next.lab === lab.id && next.scenario === null && run !== null;
-    const tick = hasNewFlags ? shownTick.current : null;
+    const tick = next.lab === lab.id && next.scenario === null ? page.tick : null;
     change({ subject: next, ...NO_MOMENT, ...kept, tick }, "push");
   };
   return (
@@ -50,12 +48,7 @@ export function ExploreView() {
       {!isStale && run?.bugError && <Alert text={run.bugError} />}
       {run !== null && run.timeline.steps > 0 && (
         <Outdated.Provider value={outdatedBy({ result: isStale ? null : run, error })}>
-          <RunPanels
-            key={run.bug}
-            {...run}
-            {...{ lab, editor, isStale, shownTick }}
-            requested={subject}
-          />
+          <RunPanels key={run.bug} {...run} {...{ lab, editor, isStale }} requested={subject} />
         </Outdated.Provider>
       )}
     </div>
@@ -65,8 +58,6 @@ export function ExploreView() {
 interface RunPanelsProps extends LoadedRun, CutProps, Pick<RunProps, "lab"> {
   /** Differs from `subject` until the new run has loaded. */
   requested: Subject;
-  /** Receives the selected step, which the URL gets only after a delay. */
-  shownTick: { current: number | null };
 }
 
 /** All panels of the Explore tab. They show the same moment of the run. */
@@ -79,8 +70,7 @@ function RunPanels(props: RunPanelsProps) {
     () => comparison?.divergence?.step ?? firstActiveStep(timeline),
     [timeline, comparison],
   );
-  const [{ tick, event }, goTo] = useMoment(timeline, first, props);
-  props.shownTick.current = tick;
+  const [{ tick, event }, goTo] = useMoment(timeline, first);
   const run = { timeline, lab, subject, tick, goTo };
   const isNarrow = useNarrow();
   const head = comparison !== null && (
@@ -139,7 +129,7 @@ function RunPanels(props: RunPanelsProps) {
             }}
           />
           <div class="share">
-            <CopyLink link={() => location.href} />
+            <CopyLink />
           </div>
         </div>
         <div class="further">

@@ -1,6 +1,6 @@
 import { useMemo, useRef } from "preact/hooks";
 import { capitalise } from "../../../base/text/sentences.ts";
-import { EMPTY_STATE, fragmentOf } from "../../../report/links/page_url.ts";
+import { fragmentOf } from "../../../report/links/page_url.ts";
 import type { BugComparison, ComparedStep, DivergentStep } from "../../engine/protocol.ts";
 import { stepsWithChanges } from "../../model/explore/moment.ts";
 import type { Timeline } from "../../model/explore/timeline.ts";
@@ -115,9 +115,7 @@ function NotableSteps({
       {harm?.isHere === false && (
         <p>
           {harm.sentence}{" "}
-          <a href={fragmentOf({ ...EMPTY_STATE, tab: "explore", ...violationState })}>
-            See it happen
-          </a>
+          <a href={fragmentOf({ tab: "explore", ...violationState })}>See it happen</a>
         </p>
       )}
     </section>

@@ -2,7 +2,7 @@ import { useEffect, useState } from "preact/hooks";
 import type { CutSwitch, EditedScenario } from "../../../labs/parts/cut_plan.ts";
 import { type EngineError, type JobResult, runJob } from "../../engine/client.ts";
 import type { StepSpan } from "../../model/explore/timeline.ts";
-import { useSession } from "../parts/session.ts";
+import { useSession, useStateOf } from "../parts/session.ts";
 import type { RequestedRun } from "./loaded_run.ts";
 
 type PlannedCuts = JobResult<"cuts">;
@@ -50,9 +50,8 @@ export function useCutEditor(
   const { change } = useSession();
   // Edits queue up, so that each applies to the result of the one before.
   const [edits, setEdits] = useState<readonly Edit[]>([]);
-  const [error, setError] = useState<string | null>(null);
+  const [error, setError] = useStateOf<string>(subject);
   const [edit] = edits;
-  useEffect(() => setError(null), [subject]);
   useEffect(() => {
     if (edit === undefined) return;
     let isPending = true;

@@ -8,30 +8,31 @@ import { RuleText, SectionLink } from "../parts/rule_text.tsx";
 import { useJob } from "../parts/session.ts";
 import { isFocusFree } from "../parts/view_focus.ts";
 
+/** Only `firstWrong` says anything about the state, because it is what `assay bisect` finds. */
 function describeDivergence(
-  { kind, noun, steps, divergence }: BugComparison,
+  { kind, noun, steps, divergence, firstWrong: { state } }: BugComparison,
   step_name: string,
 ): string {
   const run = kind === "scenario" ? "The other scenario's run" : `With this ${noun}, the run`;
   if (divergence !== null) {
-    const [at, { first, step }] = [`in ${step_name}`, divergence];
-    if (kind === "scenario") return `${run} first differs ${at} ${first}`;
-    if (step <= first) return `The ${noun} takes effect ${at} ${step}`;
-    return `${run} stays wrong from ${step_name} ${step} on`;
+    const { first, step } = divergence;
+    if (kind === "scenario") return `${run} first differs in ${step_name} ${first}`;
+    const effect = `The ${noun} takes ${step > first ? "lasting " : ""}effect in ${step_name} ${step}`;
+    return state === null && steps === null ? `${effect}, but every state is correct` : effect;
   }
-  if (steps !== null) {
-    return `${run} is correct, but has ${plural(steps.other, step_name)} instead of ${steps.right}`;
-  }
-  return kind === "written"
-    ? `${run} is correct, but its dump is written differently`
-    : `${run} is correct in this scenario`;
+  if (kind === "written") return `With this ${noun}, the dump is written differently`;
+  if (steps !== null)
+    return `${run} has ${plural(steps.other, step_name)} instead of ${steps.right}`;
+  if (state === null) return `${run} is correct in this scenario`;
+  const earlier = state === undefined ? "" : `, but the dump after ${step_name} ${state} is wrong`;
+  return `With this ${noun}, the final dump is correct${earlier}`;
 }
 
 /** Names the steps of the first wrong message and the first wrong state, if there are any. */
-export function listFirstWrongSteps({ kind, divergence }: BugComparison) {
+export function listFirstWrongSteps({ kind, firstWrong }: BugComparison) {
   const adjective = kind === "scenario" ? "different" : "wrong";
   return (["message", "state"] as const).flatMap((what) => {
-    const step = divergence?.firstWrong[what] ?? null;
+    const step = firstWrong[what] ?? null;
     return step === null ? [] : [{ step, name: `First ${adjective} ${what}` }];
   });
 }
@@ -76,7 +77,7 @@ export function DivergenceHeader({
         <button type="button" class="quiet" onClick={onEnd}>
           Show only the correct run
         </button>
-        <CopyLink link={() => location.href} />
+        <CopyLink />
       </div>
       <p>
         <RuleText>{words}</RuleText>

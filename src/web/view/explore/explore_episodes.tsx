@@ -2,8 +2,9 @@ import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { describeStepRange } from "../../../base/text/lists.ts";
 import type { Episode } from "../../../labs/parts/narration.ts";
 import { firstActiveStep, highlightedSpan, openingStep } from "../../model/explore/moment.ts";
+import { withoutHyphenBreaks } from "../parts/marked_text.tsx";
 import type { RunProps } from "../parts/props.ts";
-import { withoutHyphenBreaks } from "../parts/rule_text.tsx";
+import { useStateOf } from "../parts/session.ts";
 import { useDebouncedJob } from "./explore_hooks.ts";
 import { focusPlayer } from "./explore_player.tsx";
 
@@ -16,7 +17,7 @@ const MAX_LISTED = 24;
 export function EpisodeList(props: RunProps) {
   const { timeline, lab, subject, tick, goTo } = props;
   const { result, error } = useDebouncedJob("episodes", { subject });
-  const [isWhole, setWhole] = useState(false);
+  const [isWhole, setWhole] = useStateOf<true>(timeline);
   const [clicked, setClicked] = useState<Episode>();
   const first = useMemo(() => firstActiveStep(timeline), [timeline]);
   const list = useRef<HTMLElement>(null);

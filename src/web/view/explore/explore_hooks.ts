@@ -1,5 +1,4 @@
 import { useEffect, useRef, useState } from "preact/hooks";
-import type { Subject } from "../../../report/links/page_url.ts";
 import { type JobInput, type JobName, runJob } from "../../engine/client.ts";
 import { type Moment, momentOf } from "../../model/explore/moment.ts";
 import type { Timeline } from "../../model/explore/timeline.ts";
@@ -35,50 +34,18 @@ export function useDebouncedJob<N extends JobName>(name: N, input: JobInput<N> |
   };
 }
 
-/**
- * Keeps the selected event in sync with the URL. URL updates are debounced, because browsers
- * rate-limit them. `first` is the step to open at if the URL has none. `requested` is the
- * URL's run, which `timeline` doesn't show yet if `isStale` is set.
- */
-export function useMoment(
-  timeline: Timeline,
-  first: number,
-  { requested, isStale }: { readonly requested: Subject; readonly isStale: boolean },
-): [Moment, RunProps["goTo"]] {
-  const { page: state, change } = useSession();
-  const address = [state.tick, state.event].join();
-  const linked = () => momentOf(timeline.steps, state.tick ?? state.from ?? first, state.event);
-  const [moment, setMoment] = useState(linked);
-  const known = useRef({ address, timeline });
-  const [wanted, setWanted] = useState<(Moment & { readonly of: Subject }) | null>(null);
+/** The selected event, and a function that selects another. A run opens at step `first`. */
+export function useMoment({ steps }: Timeline, first: number): [Moment, RunProps["goTo"]] {
+  const { page, change } = useSession();
   useEffect(() => {
-    // While a new run loads, ignore the URL, which already describes that run.
-    if (isStale) return;
-    if (address === known.current.address && timeline === known.current.timeline) return;
-    const isNewRun = timeline !== known.current.timeline;
-    known.current = { address, timeline };
-    // Keep a step that the user selected while this run was loading.
-    if (isNewRun && wanted?.of === requested) return;
-    setWanted(null);
-    setMoment(linked);
-  }, [address, timeline, isStale]);
-  useEffect(() => {
-    // Don't carry a pending selection over to another scenario.
-    if (wanted === null || isStale) return;
-    const timer = setTimeout(() => {
-      const next = { tick: wanted.tick, event: wanted.event || null };
-      known.current = { address: Object.values(next).join(), timeline };
-      change(next);
-    }, DEBOUNCE_MS);
+    const timer = setTimeout(() => change({}), DEBOUNCE_MS);
     return () => clearTimeout(timer);
-  }, [wanted, isStale]);
-  const goTo = (step: number, event = 0) => {
-    const next = momentOf(timeline.steps, step, event);
-    setMoment(next);
-    setWanted({ ...next, of: requested });
+  }, [page.tick, page.event]);
+  const goTo = (step: number, index = 0) => {
+    const { tick, event } = momentOf(steps, step, index);
+    change({ tick, event: event || null }, "unsaved");
   };
-  // Clamp the step, which may be out of range for one render after the run changes.
-  return [momentOf(timeline.steps, moment.tick, moment.event), goTo];
+  return [momentOf(steps, page.tick ?? page.from ?? first, page.event), goTo];
 }
 
 /** Up to this width, the panels are stacked. Must match explore.css and story.css. */

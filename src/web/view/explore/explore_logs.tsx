@@ -8,7 +8,7 @@ import {
   noteOn,
 } from "../../model/explore/drawn_logs.ts";
 import "../../style/logs.css";
-import { withoutHyphenBreaks } from "../parts/rule_text.tsx";
+import { withoutHyphenBreaks } from "../parts/marked_text.tsx";
 
 /** The most logs to draw. In a larger cluster, `pickLogs` chooses them. */
 const MAX_LOGS = 7;

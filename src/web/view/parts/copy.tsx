@@ -1,41 +1,43 @@
 import { createContext } from "preact";
 import { useContext, useEffect, useRef, useState } from "preact/hooks";
+import { fragmentOf, type PageState } from "../../../report/links/page_url.ts";
 import { isLoopback } from "../../../report/text_parts/curl_command.ts";
 import { copyToClipboard } from "../../clipboard.ts";
 import type { JobOutcome } from "../../model/session/jobs.ts";
-import { withoutFlagBreaks } from "./flag_text.tsx";
+import { keepClick } from "./drop.tsx";
+import { withoutFlagBreaks } from "./marked_text.tsx";
+import { useSession } from "./session.ts";
 
-/** Marks the lines inside it as outdated, while their replacement loads or after that has failed. */
+/** Marks what is inside it as outdated, while its replacement loads or after that has failed. */
 export const Outdated = createContext<"loading" | "failed" | null>(null);
 
 export function outdatedBy({ result, error }: Pick<JobOutcome<unknown>, "result" | "error">) {
   return result !== null ? null : error === null ? "loading" : "failed";
 }
 
-/** A line of code, with a button that copies it. If it is outdated, that copies its replacement. */
-export function CopyLine({
-  text,
-  ...button
-}: {
-  text: string;
-  label: string;
-  isPrimary?: boolean;
-}) {
+/** Returns a function that calls `make`. If that is outdated, it waits for its replacement. */
+function useUpToDate<T>(make: () => T | Promise<T>): () => T | Promise<T> {
   const outdated = useContext(Outdated);
-  const waiting = useRef<PromiseWithResolvers<string> | null>(null);
+  const waiting = useRef<PromiseWithResolvers<T> | null>(null);
   useEffect(() => {
-    if (outdated === null) waiting.current?.resolve(text);
-    if (outdated === "failed") waiting.current?.reject();
+    if (outdated === "loading") return;
+    if (outdated === null) waiting.current?.resolve(make());
+    else waiting.current?.reject();
+    waiting.current = null;
   });
-  const replacement = () => {
-    if (outdated === "failed") return Promise.reject();
-    waiting.current = Promise.withResolvers();
+  return () => {
+    if (outdated !== "loading") return outdated === null ? make() : Promise.reject();
+    waiting.current ??= Promise.withResolvers();
     return waiting.current.promise;
   };
+}
+
+/** A line of code, with a button that copies it. */
+export function CopyLine(props: { text: string; label: string; isPrimary?: boolean }) {
   return (
-    <div class={outdated === null ? "copy" : "copy outdated"}>
-      <code>{withoutFlagBreaks(text)}</code>
-      <CopyButton {...button} text={outdated === null ? text : replacement} />
+    <div class={useContext(Outdated) === null ? "copy" : "copy outdated"}>
+      <code>{withoutFlagBreaks(props.text)}</code>
+      <CopyButton {...props} />
     </div>
   );
 }
@@ -63,17 +65,15 @@ export function CopyButton({
     const timer = setTimeout(() => setState(""), FEEDBACK_MS);
     return () => clearTimeout(timer);
   }, [state]);
-  const copy = async () => {
-    const isCopied = await copyToClipboard(typeof text === "function" ? text() : text);
-    setState(isCopied ? "copied" : "not copied");
-  };
+  const currentText = useUpToDate(typeof text === "function" ? text : () => text);
+  const copy = async () =>
+    setState((await copyToClipboard(currentText())) ? "copied" : "not copied");
   return (
     <button
       type="button"
       class={isPrimary ? "quiet primary" : "quiet"}
       onClick={copy}
-      // Keep the click even if a result moves this button while it is pressed.
-      onPointerDown={({ currentTarget, pointerId }) => currentTarget.setPointerCapture(pointerId)}
+      onPointerDown={keepClick}
       disabled={isDisabled}
     >
       {state === "" ? children : state}
@@ -85,11 +85,16 @@ export function CopyButton({
 /** Whether this page has a loopback URL, which other computers can't open. */
 export const IS_LOCAL = isLoopback(location.origin);
 
+export function addressOf(state: Partial<PageState>): string {
+  return `${location.origin}/${fragmentOf(state)}`;
+}
+
 /** Copies the link to the current view. Shows a hint if other computers can't open it. */
-export function CopyLink({ link }: { link: string | (() => string) }) {
+export function CopyLink() {
+  const { page } = useSession();
   return (
     <span class="copy-link">
-      <CopyButton text={link}>Copy link</CopyButton>
+      <CopyButton text={() => addressOf(page)}>Copy link</CopyButton>
       {IS_LOCAL && (
         <span class="hint">
           The link is local. Others can paste it into their own Assay web UI.
@@ -120,10 +125,12 @@ export function DownloadButton({
   isDisabled?: boolean;
   children: string;
 }) {
-  const save = async () =>
-    saveFile(name, typeof content === "function" ? await content() : content);
+  const currentContent = useUpToDate<Uint8Array | string>(
+    typeof content === "function" ? content : () => content,
+  );
+  const save = async () => saveFile(name, await currentContent());
   return (
-    <button type="button" onClick={save} disabled={isDisabled}>
+    <button type="button" onClick={save} onPointerDown={keepClick} disabled={isDisabled}>
       {children}
     </button>
   );

@@ -90,6 +90,11 @@ export function DropOverlay({ children }: { children: string }) {
   );
 }
 
+/** Keeps a click even if pressing the button commits an edit, whose result moves the button. */
+export function keepClick({ currentTarget, pointerId }: PointerEvent): void {
+  (currentTarget as Element).setPointerCapture(pointerId);
+}
+
 interface FilesButtonProps {
   readonly children: string;
   readonly isPrimary?: boolean;
@@ -106,7 +111,7 @@ export function FilesButton({
   onFiles,
 }: FilesButtonProps) {
   return (
-    <label class={`file button${isPrimary ? " primary" : ""}`}>
+    <label class={`file button${isPrimary ? " primary" : ""}`} onPointerDown={keepClick}>
       {children}
       <input
         type="file"

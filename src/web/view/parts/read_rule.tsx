@@ -3,6 +3,7 @@ import type { QuotableCause } from "../../../report/diagnosis/rule_quote.ts";
 import { ruleAddress } from "../../../report/links/specification_address.ts";
 import type { FindingDocument } from "../../../report/schema.ts";
 import type { ShownRule } from "../../model/shown_rule.ts";
+import { NewTabLink } from "./marked_text.tsx";
 import { RuleText } from "./rule_text.tsx";
 
 /** Quotes the specification rule that a cause violates. The rules load when it is expanded. */
@@ -44,9 +45,7 @@ export function RuleQuote({ rule: { id, section, lead, paragraphs } }: { rule: S
             <RuleText>{text}</RuleText>
           </p>
         ))}
-        <a href={ruleAddress(id)} target="_blank" rel="noreferrer">
-          {section}
-        </a>
+        <NewTabLink href={ruleAddress(id)}>{section}</NewTabLink>
       </blockquote>
     </>
   );

@@ -1,16 +1,6 @@
-import { type ComponentChildren, toChildArray } from "preact";
 import { ruleOfSection } from "../../../labs/parts/rule_id.ts";
 import { ruleAddress } from "../../../report/links/specification_address.ts";
-import { withCourseLink } from "./course_link.tsx";
-
-/** Keeps values such as `cmd-0` on one line: browsers break after a hyphen. */
-export function withoutHyphenBreaks(children: ComponentChildren): ComponentChildren {
-  const renderPart = (part: string, i: number) =>
-    i % 2 === 0 ? part : <span class="unbroken">{part}</span>;
-  return toChildArray(children).map((child) =>
-    typeof child === "string" ? child.split(/\b([a-z]{1,8}-\d{1,8})\b/).map(renderPart) : child,
-  );
-}
+import { NewTabLink, withCourseLink, withoutHyphenBreaks } from "./marked_text.tsx";
 
 /** Renders text between backticks as code. */
 export function RuleText({ children: text }: { children: string }) {
@@ -19,18 +9,11 @@ export function RuleText({ children: text }: { children: string }) {
   return <>{text.split("`").map(renderPart)}</>;
 }
 
-/**
- * Links to a specification section, such as `raft.md, "on_tick"`. The link opens a new tab, because
- * leaving this page would lose the dropped dump.
- */
+/** Links to a specification section, such as `raft.md, "on_tick"`. */
 export function SectionLink({ section }: { section: string }) {
   const rule = ruleOfSection(section);
   if (rule === null) return <span>{section}</span>;
-  return (
-    <a href={ruleAddress(rule)} target="_blank" rel="noreferrer">
-      {section}
-    </a>
-  );
+  return <NewTabLink href={ruleAddress(rule)}>{section}</NewTabLink>;
 }
 
 /** Like {@link RuleText}, but links the citation of `section`, if the text has one. */

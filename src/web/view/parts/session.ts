@@ -1,5 +1,5 @@
 import { createContext } from "preact";
-import { useContext, useEffect, useRef } from "preact/hooks";
+import { useContext, useEffect, useRef, useState } from "preact/hooks";
 import type { PageState, Subject } from "../../../report/links/page_url.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
 import type { Root } from "../../model/roots.ts";
@@ -48,6 +48,14 @@ export function useJob<T>(job: Job<T, SessionEvent> | null): JobOutcome<T> & { l
   const latest = useRef<T | null>(null);
   latest.current = outcome.result ?? latest.current;
   return { ...outcome, latest: latest.current };
+}
+
+/** A component's state about `owner`, such as a run. It is null again for another, and after Back. */
+export function useStateOf<T>(owner: unknown): [T | null, (value: T | null) => void] {
+  const { visit } = useSession().session;
+  const [state, setState] = useState({ owner, visit, value: null as T | null });
+  const isCurrent = state.owner === owner && state.visit === visit;
+  return [isCurrent ? state.value : null, (value) => setState({ owner, visit, value })];
 }
 
 export function choseRun(subject: Subject): Chose {

@@ -11,7 +11,7 @@ import type { SuiteSummary } from "../../engine/protocol.ts";
 import { crossLine, examLine } from "../../model/exam_line.ts";
 import { describeJobError, engineJob } from "../../model/session/jobs.ts";
 import { Alert } from "../parts/alert.tsx";
-import { withCourseLink } from "../parts/course_link.tsx";
+import { withCourseLink } from "../parts/marked_text.tsx";
 import { useJob, useRun, useSession } from "../parts/session.ts";
 import "../../style/suites.css";
 import { CopyButton, CopyLine } from "../parts/copy.tsx";

@@ -1,20 +1,15 @@
 import { plural } from "../../../base/text/plural.ts";
 import { AUTO } from "../../../labs/parts/auto_data.ts";
 import { describeStance, STANCE_CAVEAT } from "../../../report/course/course_messages.ts";
-import {
-  defaultSubject,
-  EMPTY_STATE,
-  fragmentOf,
-  type Tab,
-} from "../../../report/links/page_url.ts";
+import { defaultSubject, fragmentOf, type Tab } from "../../../report/links/page_url.ts";
 import type { SuiteSummary } from "../../engine/protocol.ts";
 import { bugGroups } from "../../model/bug_groups.ts";
-import { withCourseLink } from "../parts/course_link.tsx";
+import { withCourseLink } from "../parts/marked_text.tsx";
 import { useSession } from "../parts/session.ts";
 
 /** Builds a link to a scenario on another tab, optionally with a bug injected. */
 export function linkTo(tab: Tab, lab: string, scenario: string, bug: string | null = null): string {
-  return fragmentOf({ ...EMPTY_STATE, tab, bug, subject: { ...defaultSubject(lab), scenario } });
+  return fragmentOf({ tab, bug, subject: defaultSubject(lab, scenario) });
 }
 
 /**

@@ -13,7 +13,7 @@ import { stallBlocks } from "../../../report/diagnosis/stall_messages.ts";
 import type { ReportSummary } from "../../../report/report_summary.ts";
 import { type Block, selectBlocks } from "../../../report/text_parts/block.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
-import { withCourseLink } from "../parts/course_link.tsx";
+import { NewTabLink, withCourseLink } from "../parts/marked_text.tsx";
 import { ReadRule } from "../parts/read_rule.tsx";
 import { CitingText, RuleText } from "../parts/rule_text.tsx";
 import { useRun } from "../parts/session.ts";
@@ -63,9 +63,7 @@ export function Causes({
       {mayFollowCourse && !isWorking && <p class="note course">{withCourseLink(BEYOND_COURSE)}</p>}
       {selectBlocks([errataLinkBlock(answer)]).length > 0 && !isWorking && (
         <p class="note course">
-          <a href={linkToErrata("")} target="_blank" rel="noreferrer">
-            {CHECK_ERRATA}
-          </a>
+          <NewTabLink href={linkToErrata("")}>{CHECK_ERRATA}</NewTabLink>
         </p>
       )}
       {untried !== undefined && !isWorking && <p class="hint">Not tried: {untried}.</p>}

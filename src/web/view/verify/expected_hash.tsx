@@ -4,7 +4,7 @@ import type { Subject } from "../../../report/links/page_url.ts";
 import type { RunHash } from "../../engine/protocol.ts";
 import { describeJobError, engineJob } from "../../model/session/jobs.ts";
 import { CopyLine, Outdated, outdatedBy } from "../parts/copy.tsx";
-import { withCourseLink } from "../parts/course_link.tsx";
+import { withCourseLink } from "../parts/marked_text.tsx";
 import { useJob } from "../parts/session.ts";
 
 /**

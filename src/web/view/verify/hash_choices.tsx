@@ -3,6 +3,7 @@ import { plural } from "../../../base/text/plural.ts";
 import { isSameRun } from "../../../report/links/page_url.ts";
 import type { HashChoice, HashChoices } from "../../engine/log_choices.ts";
 import { submitLoggedHash } from "../../model/session/verify_inputs.ts";
+import { wrapMatches } from "../parts/marked_text.tsx";
 import { useSession } from "../parts/session.ts";
 
 const ASK_FOR_OUTPUT =
@@ -133,12 +134,11 @@ function DifferingConstantNote({ correctBeside, run }: HashChoice) {
 /** Quotes a log's lines, and marks the hash in them. */
 export function QuotedLines({ sha256, lines }: Pick<HashChoice, "sha256" | "lines">) {
   const hash = new RegExp(`(${sha256})`, "i");
+  const mark = (text: string) => <mark>{text}</mark>;
   return (
     <blockquote class="quoted-lines">
       {lines.map((line, i) => (
-        <code key={i}>
-          {line.split(hash).map((part, j) => (j % 2 === 1 ? <mark key={j}>{part}</mark> : part))}
-        </code>
+        <code key={i}>{wrapMatches(line, hash, mark)}</code>
       ))}
     </blockquote>
   );

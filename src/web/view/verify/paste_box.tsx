@@ -6,11 +6,12 @@ import { chooseLabForText } from "../../model/run_command.ts";
 import { type CallEngine, describeJobError, jobKey } from "../../model/session/jobs.ts";
 import { newId } from "../../model/session/store.ts";
 import { Alert } from "../parts/alert.tsx";
-import { CopyLine } from "../parts/copy.tsx";
+import { CopyLine, Outdated } from "../parts/copy.tsx";
 import { useJob, useSession, useTakeFiles } from "../parts/session.ts";
 import { ExpectedHashView } from "./expected_hash.tsx";
 import { PastedHashChoices } from "./hash_choices.tsx";
 import { PasteField } from "./paste_field.tsx";
+import { WaitingFiles } from "./waiting_files.tsx";
 
 /** Waits for a pause in typing, because half-typed flags would start simulations or show errors. */
 const TYPING_PAUSE_MS = 250;
@@ -24,7 +25,7 @@ export function PasteBox({ lab }: { lab: LabPreview | ServedPreview }) {
   const { session, alert, dispatch } = useSession();
   const labs = [...session.site.served, ...session.site.labs];
   const takeFiles = useTakeFiles();
-  const { id, text, isTyped, isRestored, textarea } = useBoxText(session.home.text, (next) =>
+  const { id, text, isTyped, isRestored, textarea } = useBoxText(session.typed.text, (next) =>
     dispatch({ type: "typed", changes: { text: next, lab: chooseLabForText(next, lab, labs).id } }),
   );
   const read = async (engine: CallEngine) => {
@@ -49,7 +50,11 @@ export function PasteBox({ lab }: { lab: LabPreview | ServedPreview }) {
             action.kind === "flags" || isWaiting(action) ? null : submit(action),
         },
   );
-  const { action = null, expected = null } = result ?? {};
+  const action = result?.action ?? null;
+  // Keep the last hash while the next one loads, so that its Copy button stays in place.
+  const last = useRef(result?.expected ?? null);
+  const expected = isPending ? last.current : (result?.expected ?? null);
+  last.current = expected;
   return (
     <PasteField
       {...{ lab, textarea }}
@@ -59,16 +64,17 @@ export function PasteBox({ lab }: { lab: LabPreview | ServedPreview }) {
     >
       <Alert text={alert} />
       {error !== null && <p class="error">{describeJobError(error)}</p>}
-      {isPending && <p class="hint working">Reading…</p>}
+      {isPending && expected === null && <p class="hint working">Reading…</p>}
       {expected !== null && (
-        <>
+        <Outdated.Provider value={isPending ? "loading" : null}>
           <ExpectedHashView {...expected} />
           <CopyLine
             text={hashCommand(location.origin, lab.id, expected.query)}
             label="the curl command for a hash"
           />
-        </>
+        </Outdated.Provider>
       )}
+      <WaitingFiles />
       {action?.kind === "flags" && action.isTableRow && (
         <p class="hint">To check your program's hash, put it on a line of its own.</p>
       )}

@@ -37,14 +37,14 @@ export function PasteField({
           {...textarea}
         />
         <div class="input-actions">
+          <FilesButton isPrimary={onCheck === null} onFiles={onFiles}>
+            Choose files…
+          </FilesButton>
           {onCheck !== null && (
             <button type="button" class="primary" onClick={onCheck}>
               Check this text
             </button>
           )}
-          <FilesButton isPrimary={onCheck === null} onFiles={onFiles}>
-            Choose files…
-          </FilesButton>
           <p class="hint">
             Or drop a dump of your program's final state, a folder of dumps, or two files to
             compare. Your files stay in your browser.

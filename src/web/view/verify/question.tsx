@@ -26,7 +26,20 @@ export function RunQuestion({ recognised, guess }: Question) {
     isTruncated = false,
     ambiguous_with = null,
     healed = null,
+    named = null,
   } = recognised === "unknown" ? {} : (recognised ?? {});
+  if (named !== null) {
+    const { lab, scenario } = check.page.subject ?? named;
+    return (
+      <div class="question">
+        <h2 id={QUESTION_ID}>Which run wrote this {what}?</h2>
+        <p>
+          Its name says {named.lab} {named.scenario}, but its content points to {lab}{" "}
+          {scenario ?? "with other flags"}.
+        </p>
+      </div>
+    );
+  }
   if (healed !== null && guess !== null) {
     return (
       <div class="question">

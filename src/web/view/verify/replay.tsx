@@ -1,5 +1,5 @@
 import { capitalise } from "../../../base/text/sentences.ts";
-import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/links/page_url.ts";
+import { fragmentOf, type Subject } from "../../../report/links/page_url.ts";
 import type { BugComparison } from "../../engine/protocol.ts";
 import { BothSides } from "../explore/both_sides.tsx";
 import { useRun } from "../parts/session.ts";
@@ -10,7 +10,7 @@ export function Replay({ comparison }: { comparison: BugComparison }) {
   const { divergence: shown, harm, bug, kind } = comparison;
   if (shown === null) return null;
   const linkTo = (of: Subject, tick: number) =>
-    fragmentOf({ ...EMPTY_STATE, tab: "explore", subject: { ...of, after: null }, bug, tick });
+    fragmentOf({ tab: "explore", subject: { ...of, after: null }, bug, tick });
   return (
     <section class="replay" aria-labelledby="replay">
       <div class="bar">

@@ -2,13 +2,14 @@ import { useId, useLayoutEffect, useRef } from "preact/hooks";
 import { defaultSubject } from "../../../report/links/page_url.ts";
 import { commandOfSelection, hasFlags, labOfDraft } from "../../model/run_draft.ts";
 import { parameterHints } from "../../model/unknown_run.ts";
-import { withoutFlagBreaks } from "../parts/flag_text.tsx";
+import { withoutFlagBreaks } from "../parts/marked_text.tsx";
 import { useSession } from "../parts/session.ts";
 import { SubjectFields } from "../parts/subject_fields.tsx";
 import { LabSelect, ScenarioSelect } from "../parts/subject_form.tsx";
 import { isFocusFree } from "../parts/view_focus.ts";
 import { QUESTION_ID, RunQuestion } from "./question.tsx";
 import type { RunForm } from "./run_form.ts";
+import { WaitingFiles } from "./waiting_files.tsx";
 
 const NO_SCENARIOS = { scenarios: [], unlisted: [] };
 const ERRORS_ID = "run-errors";
@@ -30,8 +31,8 @@ export function RunChoice({ form }: { form: RunForm }) {
   const run = decision?.kind === "run" ? decision : null;
   const finalState = run?.finalState;
   const leadsWithFlags = question?.leadsWithFlags === true;
-  const closest =
-    leadsWithFlags && isRecognisedLab && selected === null ? recognition.subject : null;
+  const isOffered = recognition?.named || (leadsWithFlags && isRecognisedLab && selected === null);
+  const closest = isOffered && recognition?.subject.scenario ? recognition.subject : null;
   const flagsField = <FlagsField {...form} />;
   const typedPlaceholder = `the flags ${leadsWithFlags ? "above" : "below"}`;
   return (
@@ -70,13 +71,14 @@ export function RunChoice({ form }: { form: RunForm }) {
         isLive
         onChange={form.setField}
       />
+      <WaitingFiles />
       <p class="choices">
         <button type="submit" class="primary">
           {run?.label ?? (isTyped || hasParameters || closest ? "Check with these flags" : "Check")}
         </button>
         {closest !== null && (
           <button type="button" onClick={() => form.send(closest)}>
-            Check as scenario {closest.scenario}
+            Check as {isRecognisedLab ? "scenario" : closest.lab} {closest.scenario}
           </button>
         )}
         {finalState !== undefined && (

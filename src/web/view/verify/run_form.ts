@@ -104,6 +104,12 @@ export function useRunForm(checkedLab: LabSummary, subject: Subject): RunForm {
     edit(draft, { stage: "rejected", errors: decision.kind === "empty" ? [] : decision.errors });
   });
 
+  // A file that is dropped meanwhile is checked against these flags, or waits for them.
+  useLayoutEffect(() => {
+    if (draft.flags !== session.typed.text)
+      dispatch({ type: "typed", changes: { text: draft.flags, lab: labId } });
+  }, [draft.flags, labId]);
+
   const { stage } = current;
   const hasFailed = loadError !== undefined || (isAnswered && check.error !== null);
   return {

@@ -1,6 +1,6 @@
 import type { ComponentChild } from "preact";
 import { runnableBugId } from "../../../report/diagnosis/findings.ts";
-import { EMPTY_STATE, fragmentOf } from "../../../report/links/page_url.ts";
+import { fragmentOf } from "../../../report/links/page_url.ts";
 import { isExplained } from "../../../report/report_summary.ts";
 import { CHECK_COMMAND, suggestDigestsUpload } from "../../../report/suggested_steps.ts";
 import { selectBlocks } from "../../../report/text_parts/block.ts";
@@ -82,10 +82,7 @@ export function RunLogResult({
             </NextStep>
             {bug === null && !isDiagnosing && (
               <p>
-                <a
-                  class="button primary"
-                  href={fragmentOf({ ...EMPTY_STATE, tab: "explore", subject, tick })}
-                >
+                <a class="button primary" href={fragmentOf({ tab: "explore", subject, tick })}>
                   See the correct run at {lab.step_name} {tick}
                 </a>
               </p>

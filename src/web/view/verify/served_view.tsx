@@ -1,32 +1,34 @@
 import type { ServedPreview } from "../../../report/links/lab_previews.ts";
-import { defaultSubject, namesRun, type Subject } from "../../../report/links/page_url.ts";
+import { namesRun, type Subject } from "../../../report/links/page_url.ts";
 import { describeGuess } from "../../../report/runs/scenario_messages.ts";
+import type { Report } from "../../../report/schema.ts";
 import { renderText } from "../../../report/text.ts";
-import type { InputFile } from "../../engine/protocol.ts";
-import { newId } from "../../model/session/store.ts";
+import { otherLabOf } from "../../model/classify.ts";
+import { describeJobError, jobKey } from "../../model/session/jobs.ts";
+import type { SubmittedFile } from "../../model/session/verify_inputs.ts";
+import { DumpBrowser } from "../bytes/browser.tsx";
 import { Alert } from "../parts/alert.tsx";
-import { CopyLine } from "../parts/copy.tsx";
-import { choseRun, useSession } from "../parts/session.ts";
+import { choseRun, useJob, useSession, useStateOf } from "../parts/session.ts";
+import { CaseSearch, CaseView } from "./case_choice.tsx";
 import { FileDropPanel } from "./drop_panel.tsx";
-import { ExpectedHashView } from "./expected_hash.tsx";
 import { describeWithheld, PasteSourceNote, WithheldVerdict } from "./paste_notes.tsx";
 import { Announcement, VerdictHeading } from "./report.tsx";
 import { DumpSet } from "./several_dumps.tsx";
 
 /** The Verify tab for a custom lab. It shows the same text report as the API. */
 export function ServedView({ lab, subject }: { lab: ServedPreview; subject: Subject }) {
-  const { check, dispatch } = useSession();
-  const { runLog, guess, source, ofCustom } = check;
+  const { session, check, dispatch } = useSession();
+  const { runLog, guess, named, source, ofCustom } = check;
   const submitted = check.dump ?? check.sha256;
   const report = ofCustom.result;
   // The engine may have read the file as a hash.
   const held = report?.actual.size_bytes === null ? null : check.dump;
-  const suggested = check.run === "asked" ? subject.scenario : null;
-  const scenario = suggested === null ? (report?.scenario ?? subject.scenario ?? "") : "";
-  const choose = (id: string) => dispatch(choseRun({ ...defaultSubject(lab.id), scenario: id }));
-  const showBytes = (file: InputFile) =>
-    dispatch({ type: "compare/fetched", id: newId(), lab: lab.id, scenario, file });
-  const listed = lab.scenarios.find(({ id }) => id === scenario);
+  const isAsking = check.run === "asked";
+  const scenario = isAsking ? null : (report?.scenario ?? subject.scenario);
+  const otherLab =
+    report?.verdict !== "match" && held && otherLabOf(held.bytes, subject, session.site);
+  const recognise = (file: SubmittedFile) =>
+    dispatch({ type: "submitted", run: null, submission: { content: { kind: "file", file } } });
   const withheld = describeWithheld(source, report);
   return (
     <div class="verify served">
@@ -35,24 +37,8 @@ export function ServedView({ lab, subject }: { lab: ServedPreview; subject: Subj
         lab={lab}
         before={
           <>
-            <label>
-              Scenario{" "}
-              <select
-                value={scenario}
-                onChange={({ currentTarget }) => choose(currentTarget.value)}
-              >
-                {!listed && <option value={scenario}>{scenario || "Choose…"}</option>}
-                {lab.scenarios.map(({ id }) => (
-                  <option key={id}>{id}</option>
-                ))}
-              </select>
-              {lab.total > lab.scenarios.length &&
-                ` Showing ${lab.scenarios.length} of ${lab.total}. The Compare tab lists them all.`}
-            </label>
-            {listed && submitted === null && (
-              <ExpectedHashView sha256={listed.sha256} run={`${lab.id}, case ${listed.id}`} />
-            )}
-            {listed?.flags && <CopyLine text={listed.command} label="the command" />}
+            <CaseSearch key={lab.id} lab={lab.id} chosen={scenario} />
+            {scenario !== null && <CaseView lab={lab.id} name={scenario} />}
           </>
         }
       />
@@ -68,19 +54,29 @@ export function ServedView({ lab, subject }: { lab: ServedPreview; subject: Subj
         {submitted !== null && !namesRun(subject) && (
           <h2 class="verdict asking">Choose the scenario that you ran.</h2>
         )}
-        {suggested !== null && (
+        {isAsking && (
           <>
             <h2 class="verdict asking">Which scenario did you run?</h2>
             <p>
-              {held?.name ?? "The hash"} matches the recording of {suggested}, but a wrong output of
-              another scenario could too.
+              {held?.name ?? "The hash"} {named && `is named after ${named.scenario}. It `}matches
+              the recording of {subject.scenario}, but a wrong output of another scenario could too.
             </p>
-            <p>
-              <button type="button" onClick={() => choose(suggested)}>
-                Check as {suggested}
-              </button>
+            <p class="actions">
+              {[named ?? [], subject].flat().map((run) => (
+                <button key={run.scenario} type="button" onClick={() => dispatch(choseRun(run))}>
+                  Check as {run.scenario}
+                </button>
+              ))}
             </p>
           </>
+        )}
+        {otherLab && (
+          <p class="actions">
+            {held.name} starts like a dump of {otherLab.name}.
+            <button type="button" onClick={() => recognise(held)}>
+              Check it as {otherLab.name}
+            </button>
+          </p>
         )}
         {ofCustom.isPending && <p class="hint working">Comparing…</p>}
         {source !== null && withheld !== null && (
@@ -94,15 +90,31 @@ export function ServedView({ lab, subject }: { lab: ServedPreview; subject: Subj
             {guess !== null && <p>{describeGuess(guess)}</p>}
             <pre>{renderText(report)}</pre>
             {held !== null && report.expected.size_bytes !== null && (
-              <p>
-                <button type="button" onClick={() => showBytes(held)}>
-                  Show the bytes
-                </button>
-              </p>
+              <ServedBytes {...{ report }} file={held} />
             )}
           </>
         )}
       </div>
+    </div>
+  );
+}
+
+/** Shows a dump beside the answer that its report used, once the user asks for that. */
+function ServedBytes({ report, file: { id, bytes } }: { report: Report; file: SubmittedFile }) {
+  const [isShown, setShown] = useStateOf<boolean>(report);
+  const key = jobKey("served bytes", report.lab, report.scenario, id);
+  const { result, error, isPending } = useJob(
+    isShown ? { key, run: (engine) => engine("served_bytes", { report, bytes }) } : null,
+  );
+  const isInexact = report.verdict === "match" && report.expected.sha256 !== report.actual.sha256;
+  return (
+    <div aria-busy={isPending}>
+      <button type="button" onClick={() => setShown(!isShown)}>
+        {isShown ? "Hide" : "Show"} the bytes
+      </button>
+      <Alert text={describeJobError(error)} />
+      {result && isInexact && <p class="hint">The lab allows these differences.</p>}
+      {result && <DumpBrowser sides={result} names={["Expected", "Yours"]} />}
     </div>
   );
 }

@@ -2,7 +2,7 @@ import type { ComponentChildren } from "preact";
 import { ruleOfSection } from "../../../labs/parts/rule_id.ts";
 import { renderVerdict } from "../../../report/dump/verdict_text.ts";
 import { linkedFinding, pageUrl } from "../../../report/links/page_link.ts";
-import { EMPTY_STATE, fragmentOf, type PageState } from "../../../report/links/page_url.ts";
+import type { PageState } from "../../../report/links/page_url.ts";
 import { describeGuess } from "../../../report/runs/scenario_messages.ts";
 import type { Report } from "../../../report/schema.ts";
 import {
@@ -12,7 +12,7 @@ import {
 } from "../../../report/text.ts";
 import { type Block, block, renderParagraphs } from "../../../report/text_parts/block.ts";
 import type { RunLogFile, RunLogReport, VerifyResult } from "../../engine/protocol.ts";
-import { IS_LOCAL } from "../parts/copy.tsx";
+import { addressOf, IS_LOCAL } from "../parts/copy.tsx";
 import { useRun, useSession } from "../parts/session.ts";
 import { Share, withLink } from "../parts/share.tsx";
 
@@ -25,7 +25,7 @@ export function useVerdictLink({ actual: { sha256 }, first_divergence }: Report)
   const { page, check } = useSession();
   const { dump, files, at, guess, beside } = page;
   if ((dump ?? files) !== null) {
-    const url = addressOf({ ...EMPTY_STATE, subject, dump, files, at, guess, beside });
+    const url = addressOf({ subject, dump, files, at, guess, beside });
     return { url, holds: "your dump" };
   }
   const finding = linkedFinding(first_divergence);
@@ -100,7 +100,7 @@ export function ShareRunLog({ runLog, reported }: { runLog: RunLogFile; reported
   const beside = renderParagraphs([[guessBlock(state)]]);
   const below = report.indexOf("\n") + 1;
   const text = report.slice(0, below) + beside + report.slice(below);
-  const link = files === null ? null : addressOf({ ...EMPTY_STATE, subject, files, guess });
+  const link = files === null ? null : addressOf({ subject, files, guess });
   const html = async () => {
     const { htmlOfRunLog } = await import("../../../exam/formats/html.ts");
     const page = IS_LOCAL ? null : link;
@@ -118,8 +118,4 @@ export function ShareRunLog({ runLog, reported }: { runLog: RunLogFile; reported
       isDiagnosing={check.ofLog.isDiagnosing}
     />
   );
-}
-
-function addressOf(state: PageState): string {
-  return `${location.origin}/${fragmentOf(state)}`;
 }

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { joinList } from "../../../base/text/lists.ts";
 import type { LabPreview, ServedPreview } from "../../../report/links/lab_previews.ts";
-import type { Subject } from "../../../report/links/page_url.ts";
+import { defaultSubject, type Subject } from "../../../report/links/page_url.ts";
 import { ExampleLink, TwoFilesExample } from "../parts/example_link.tsx";
 import { CiSection, HashesSection, LocalSection, type RenderCopy } from "./welcome_sections.tsx";
 
@@ -80,8 +80,7 @@ function formatInSentence(labName: string): string {
 export function initialSubject(labs: readonly LabPreview[], chosen?: string): Subject {
   const lab =
     labs.find(({ id, example }) => (chosen ? id === chosen : example !== null)) ?? labs[0];
-  const scenario = lab?.scenarios[0]?.id ?? null;
-  return { lab: lab?.id ?? "", scenario, parameters: {}, after: null };
+  return defaultSubject(lab?.id ?? "", lab?.scenarios[0]?.id);
 }
 
 export function exampleOf(labs: readonly LabPreview[]): Subject {

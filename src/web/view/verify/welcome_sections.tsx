@@ -1,11 +1,10 @@
 import type { ComponentChildren } from "preact";
 import type { LabPreview, ServedPreview } from "../../../report/links/lab_previews.ts";
 import { manualPageOf } from "../../../report/links/manual_address.ts";
-import { defaultSubject, EMPTY_STATE, fragmentOf } from "../../../report/links/page_url.ts";
+import { defaultSubject, fragmentOf } from "../../../report/links/page_url.ts";
 import { specificationOf } from "../../../report/links/specification_address.ts";
 import { downloadJobCommand } from "../../../report/text_parts/curl_command.ts";
-import { withCourseLink } from "../parts/course_link.tsx";
-import { withoutFlagBreaks } from "../parts/flag_text.tsx";
+import { withCourseLink, withoutFlagBreaks } from "../parts/marked_text.tsx";
 
 /** The sections below the home page's input area. */
 
@@ -22,8 +21,7 @@ const SHOWN_HASHES = 6;
 
 /** Lists a lab's first scenarios with their hashes. Each links to a page with its command. */
 export function HashesSection({ lab, Copy }: SectionProps) {
-  const addressOf = (scenario: string) =>
-    fragmentOf({ ...EMPTY_STATE, subject: { ...defaultSubject(lab.id), scenario } });
+  const addressOf = (scenario: string) => fragmentOf({ subject: defaultSubject(lab.id, scenario) });
   return (
     <section aria-labelledby="hashes">
       <h2 id="hashes">Expected hashes</h2>

@@ -1,0 +1,18 @@
+import { plural } from "../../../base/text/plural.ts";
+import { dropped, useSession } from "../parts/session.ts";
+
+/** Names the files that were dropped while the flags had an error. */
+export function WaitingFiles() {
+  const { waiting, dispatch } = useSession();
+  if (waiting === null) return null;
+  const { roots } = waiting;
+  const name = roots.length === 1 ? roots[0]?.name : plural(roots.length, "file");
+  return (
+    <p class="actions waiting" role="status">
+      Correct or remove your flags, then:
+      <button type="button" onClick={() => dispatch(dropped(roots))}>
+        Check {name}
+      </button>
+    </p>
+  );
+}
