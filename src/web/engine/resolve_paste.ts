@@ -79,7 +79,7 @@ export async function resolvePaste({
   }
 }
 
-/** Takes the text as a custom lab's dump or case name, or as an encoded built-in dump, if it is one. */
+/** Takes the text as a custom lab's dump or case name, or as an encoded built-in dump. */
 async function readAsDump(
   text: string,
   paste: Paste,
@@ -93,7 +93,7 @@ async function readAsDump(
     const run = chosen ?? defaultSubject(lab.id);
     const { isExpected, named, sample } = await inspectServedDumps(served, run, text);
     if (isExpected) return { kind: "dump", subject: null };
-    // A wrong output may be a plain word like a case's name, which must not replace the chosen case.
+    // A plain word may also be a wrong output, so it doesn't replace the chosen case.
     if (named !== null && (chosen === null || text.includes("/"))) {
       const subject = defaultSubject(lab.id, named);
       return { kind: "link", fragment: fragmentOf({ subject }) };

@@ -80,7 +80,7 @@ export async function readDroppedFolder({ name, files }: Root): Promise<Uint8Arr
   return finished(joinFolder(read, ({ bytes }) => bytes));
 }
 
-/** Whether a lab's dumps are folders, judging by the run's dump, or else by the first non-empty one. */
+/** Whether a lab's dumps are folders, judging by the run's dump or the first non-empty one. */
 export async function expectsFolder({ subject }: RunInput): Promise<boolean> {
   const lab = await openLab(subject.lab);
   const sample = await sampleDump(lab, subject);

@@ -53,7 +53,7 @@ async function withText(root: Root): Promise<DroppedRoot> {
   return { ...root, text: input === null ? "" : new InputText(input.bytes).text };
 }
 
-/** Reads a single folder as one dump, if its lab's dumps are folders or a lab expects exactly it. */
+/** Reads a folder as one dump, if its lab's dumps are folders or a lab expects exactly it. */
 async function readFolderDump(
   [root, other]: readonly Root[],
   { chosen, likely }: IntakeContext,

@@ -35,7 +35,7 @@ export function isLasting({ chooser }: ChosenRun): boolean {
 
 /** The run or lab that is on screen. */
 export interface LikelyRun extends Subject {
-  /** Whether the user chose the lab, so that no other may be recognised. Absent on the home page. */
+  /** Whether the user chose the lab, so that no other is recognised. Absent on the home page. */
   readonly isLabStated?: boolean;
 }
 

@@ -50,7 +50,7 @@ export function useJob<T>(job: Job<T, SessionEvent> | null): JobOutcome<T> & { l
   return { ...outcome, latest: latest.current };
 }
 
-/** A component's state about `owner`, such as a run. It is null again for another, and after Back. */
+/** A component's state about `owner`, such as a run. Another owner or Back resets it to null. */
 export function useStateOf<T>(owner: unknown): [T | null, (value: T | null) => void] {
   const { visit } = useSession().session;
   const [state, setState] = useState({ owner, visit, value: null as T | null });

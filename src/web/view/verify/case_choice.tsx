@@ -71,7 +71,7 @@ export function CaseSearch({ lab, chosen }: { lab: string; chosen: string | null
   );
 }
 
-/** Shows a case's input, how to run it, and what it expects. It shrinks to make room for a verdict. */
+/** Shows a case's input, how to run it, and what it expects. A verdict takes the input's room. */
 export function CaseView({ lab, name }: { lab: string; name: string }) {
   const { check } = useSession();
   const { result } = useJob(searchJob(lab, name));
