@@ -107,8 +107,7 @@ test("the keyboard opens each of several failures, and Back restores their text"
   await settled(page);
   await submit.waitFor();
   expect(page.url()).toBe(`${ORACLE}/`);
-  await page.keyboard.press("Tab");
-  await page.keyboard.press("Enter");
+  for (const key of ["Tab", "Tab", "Enter"]) await page.keyboard.press(key);
   await waitForVerdict(page, "byte 29");
   await page.getByRole("link", { name: "Assay", exact: true }).click();
   await settled(page);

@@ -7,14 +7,14 @@ import { inputHref } from "../../custom_labs/inputs/input_cases.ts";
 import type { LabWithSource } from "../../diagnose/served/lab_source.ts";
 import { commandsFor } from "../../engine/custom_labs/check_served.ts";
 import { idInLab } from "../../labs/parts/suite.ts";
-import type { FoundCases } from "../../report/links/found_cases.ts";
+import type { CaseMatches } from "../../report/links/case_matches.ts";
 
 /** Finds the cases whose name or title has every word of `search`, ignoring case. */
 export async function searchCases(
   lab: LabWithSource,
   search: string,
   origin: string,
-): Promise<FoundCases> {
+): Promise<CaseMatches> {
   const findNamed = (wanted: string) => lab.cases.find(({ name }) => name === wanted);
   const named = findNamed(search) ?? findNamed(idInLab(lab, search));
   const words = idInLab(lab, search).toLowerCase().split(/\s+/);

@@ -3,7 +3,7 @@ import { Problem } from "../../../base/errors.ts";
 import { LIMITS } from "../../../base/limits.ts";
 import type { ServedLab } from "../../../custom_labs/lab_files.ts";
 import type { ParameterType } from "../../../labs/parts/parameter_types.ts";
-import { foundCasesSchema } from "../../../report/links/found_cases.ts";
+import { caseMatchesSchema } from "../../../report/links/case_matches.ts";
 import { parseJsonBody } from "../../bodies/json_body.ts";
 import { readTextBody } from "../../bodies/whole_body.ts";
 import type { AppContext } from "../../http/app_env.ts";
@@ -97,7 +97,7 @@ export const findLabCases = defineEndpoint({
   description: `Returns the first ${LIMITS.found_cases} matches.`,
   query: { lab: LAB, search: { type: WORD, description: "Words from a case's name or title" } },
   takes: "nothing",
-  responses: { 200: { description: "The cases", content: json(foundCasesSchema) } },
+  responses: { 200: { description: "The cases", content: json(caseMatchesSchema) } },
   async handle({ c, registry, query: { lab = "", search = "" } }) {
     const served = await findServedLab(c, lab);
     const { openLabAdapter, withLabFileProblems } = await import("../../labs/custom_adapter.ts");

@@ -2,11 +2,11 @@ import { toBase64Url } from "../../../base/base64.ts";
 import type { PageState } from "../../../report/links/page_url.ts";
 import { DUMP } from "../classify.ts";
 import type { SavedComparison } from "./compare_entry.ts";
+import type { LikelyRun } from "./site.ts";
 import { recall, type Store } from "./store.ts";
 import type {
   Chooser,
   HeldSet,
-  LikelyRun,
   PasteSource,
   SubmittedContent,
   SubmittedFile,

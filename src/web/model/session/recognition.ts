@@ -6,8 +6,16 @@ import {
 } from "../../../report/links/page_url.ts";
 import type { RecognisedSubject } from "../../engine/protocol.ts";
 import { type CallEngine, type Job, jobKey } from "./jobs.ts";
-import { customLabOf, customLabsFor, firstLab, inServedLab, isBuiltIn, type Site } from "./site.ts";
-import type { LikelyRun, SubmittedFile } from "./verify_inputs.ts";
+import {
+  customLabOf,
+  customLabsFor,
+  firstLab,
+  inServedLab,
+  isBuiltIn,
+  type LikelyRun,
+  type Site,
+} from "./site.ts";
+import type { SubmittedFile } from "./verify_inputs.ts";
 
 export interface RecognisedRun {
   readonly subject: Subject;

@@ -1,7 +1,6 @@
 import { usualLabId } from "../../../labs/usual_names.ts";
 import type { LabPreview, ServedPreview } from "../../../report/links/lab_previews.ts";
 import { type PageState, parseFragment, type Subject } from "../../../report/links/page_url.ts";
-import type { LikelyRun } from "./verify_inputs.ts";
 
 /** What the oracle offers. It doesn't change while the page is open. */
 export interface Site {
@@ -31,6 +30,12 @@ export function isBuiltIn({ labs }: Site, run: Subject | null): boolean {
 
 export function customLabOf({ served }: Site, run: Subject | null): ServedPreview | undefined {
   return served.find(({ id }) => id === run?.lab);
+}
+
+/** The run or lab that is on screen. */
+export interface LikelyRun extends Subject {
+  /** Whether the user chose the lab, so that no other is recognised. Absent on the home page. */
+  readonly isLabStated?: boolean;
 }
 
 /** The ids of the custom labs in which a submission may be recognised. */

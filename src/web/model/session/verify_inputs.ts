@@ -7,6 +7,7 @@ import {
 import type { HashChoice, LoggedFailures } from "../../engine/log_choices.ts";
 import type { InputFile, SetDump } from "../../engine/protocol.ts";
 import type { Appearance } from "../classify.ts";
+import type { LikelyRun } from "./site.ts";
 import type { Held } from "./store.ts";
 
 /** What the user has given the Verify tab. Everything that it shows is derived from this. */
@@ -31,12 +32,6 @@ export interface ChosenRun {
 /** Whether the next submission is checked against this run too. Assay's own choices don't last. */
 export function isLasting({ chooser }: ChosenRun): boolean {
   return chooser !== "example" && chooser !== "guess";
-}
-
-/** The run or lab that is on screen. */
-export interface LikelyRun extends Subject {
-  /** Whether the user chose the lab, so that no other is recognised. Absent on the home page. */
-  readonly isLabStated?: boolean;
 }
 
 export interface UserSubmission {

@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import type { FoundCases } from "../../../report/links/found_cases.ts";
+import type { CaseMatches } from "../../../report/links/case_matches.ts";
 import { defaultSubject } from "../../../report/links/page_url.ts";
 import { describeJobError, jobKey } from "../../model/session/jobs.ts";
 import { Alert } from "../parts/alert.tsx";
@@ -11,7 +11,7 @@ import { ExpectedHashView } from "./expected_hash.tsx";
 /** The oracle searches, because a lab may have more cases than a page can hold. */
 function searchJob(lab: string, search: string) {
   const query = new URLSearchParams({ lab, ...(search && { search }) });
-  const run = async (): Promise<FoundCases> => {
+  const run = async (): Promise<CaseMatches> => {
     const response = await fetch(`/v1/lab-cases?${query}`);
     const body = await response.json();
     if (!response.ok) throw new Error(body.detail);
@@ -29,7 +29,7 @@ export function CaseSearch({ lab, chosen }: { lab: string; chosen: string | null
     return choseRun(defaultSubject(lab, scenario));
   };
   const job = searchJob(lab, text.trim());
-  const toEvent = ({ named, cases, total }: FoundCases) => {
+  const toEvent = ({ named, cases, total }: CaseMatches) => {
     const only = named ?? (total === 1 ? cases[0] : null);
     return isFinal && only ? choose(only.name) : null;
   };

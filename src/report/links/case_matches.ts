@@ -13,7 +13,7 @@ const input = z.strictObject({
 });
 
 /** The result of searching a custom lab's cases, which the web UI shows. */
-export const foundCasesSchema = z
+export const caseMatchesSchema = z
   .strictObject({
     total: z.int().describe("The number of matching cases"),
     cases: z.array(listedCase).describe("The first matching cases"),
@@ -26,6 +26,6 @@ export const foundCasesSchema = z
       .nullable()
       .describe("The case whose name is exactly `search`"),
   })
-  .meta({ id: "FoundCases" });
+  .meta({ id: "CaseMatches" });
 
-export type FoundCases = z.infer<typeof foundCasesSchema>;
+export type CaseMatches = z.infer<typeof caseMatchesSchema>;
