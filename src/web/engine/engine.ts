@@ -106,7 +106,11 @@ export const HANDLERS = {
 
   verify_served: lazyHandler(async () => (await import("./served_labs.ts")).verifyServedRun),
 
-  served_bytes: lazyHandler(async () => (await import("./served_labs.ts")).alignServedDump),
+  async served_bytes({ report, bytes }: { readonly report: Report; readonly bytes: Uint8Array }) {
+    const { compareWithAnswer } = await import("./served_labs.ts");
+    const { findings, layout, ignored } = await compareWithAnswer(report, bytes);
+    return (await import("./compare_files.ts")).sidesOfFindings(findings, layout, report, ignored);
+  },
 
   /** Builds the report without a diagnosis, which is slower. */
   async verify(input: VerifyInput): Promise<VerifyResult> {

@@ -27,7 +27,7 @@ import { defaultSubject, type Subject } from "../../report/links/page_url.ts";
 import type { Report } from "../../report/schema.ts";
 import { findCaseNamedBy } from "../model/file_names.ts";
 import type { Root } from "../model/roots.ts";
-import type { InputFile, RunInput, SetDump, Sides } from "./protocol.ts";
+import type { InputFile, RunInput, SetDump } from "./protocol.ts";
 import { readInputFile } from "./read_file.ts";
 
 /** Jobs for custom labs. They download the lab's files, so the user's dumps stay in the browser. */
@@ -144,12 +144,8 @@ export async function inspectServedDumps(ids: readonly string[], run: Subject, t
   return { isExpected, named, sample: dump ? textIn(dump) : null };
 }
 
-/** Aligns a dump with the right answer that its report used. */
-export async function alignServedDump(input: {
-  readonly report: Report;
-  readonly bytes: Uint8Array;
-}): Promise<Sides> {
-  const { report, bytes } = input;
+/** Compares a dump with the right answer that its report used. */
+export async function compareWithAnswer(report: Report, bytes: Uint8Array) {
   const lab = await openLab(report.lab);
   const testCase = customCase(lab, report.scenario ?? "");
   const answer = testCase.otherAnswers?.find(({ sha256 }) => sha256 === report.expected.sha256);
@@ -159,8 +155,7 @@ export async function alignServedDump(input: {
   const name = report.files?.expected ?? "";
   const settings = { ...(await labSettings(lab)), fileNames: [name, name] as const };
   const findings = await compareLabDumps([expected, bytes], lab.layout, settings);
-  const { sidesOfFindings } = await import("./compare_files.ts");
-  return sidesOfFindings(findings, lab.layout, report, [...settings.ignoredPaths]);
+  return { findings, layout: lab.layout, ignored: [...settings.ignoredPaths] };
 }
 
 export async function verifyServedRun(input: {

@@ -5,12 +5,13 @@ import type {
   GroupedFiles,
   InputFile,
   InputFolder,
+  WholeResult,
 } from "../../engine/protocol.ts";
 import { describeJobError, type Job, type JobOutcome, jobKey, type Need } from "../session/jobs.ts";
 import type { Site } from "../session/site.ts";
 import { newId } from "../session/store.ts";
 import type { Arrival, CompareEvent, CompareInputs, Incoming } from "./compare_inputs.ts";
-import type { FileSet, LinkedSet, PackedLink, WholeResult } from "./packed_files.ts";
+import type { FileSet, LinkedSet, PackedLink } from "./packed_files.ts";
 
 /** What Compare shows for its current inputs. Whatever is pending or doesn't apply is absent. */
 export interface CompareOutcome {

@@ -11,9 +11,7 @@ import {
   type OptionValue,
   optionsFrom,
 } from "../../../engine/files/compare_options.ts";
-import type { FileSelection } from "../../../exam/folders/compare_folders.ts";
-import type { FolderVerdict } from "../../../exam/folders/folder_verdict.ts";
-import type { InputFile, InputLayout } from "../../engine/protocol.ts";
+import type { InputFile, InputLayout, WholeResult } from "../../engine/protocol.ts";
 
 /**
  * The options stored in a link's header. The layout is excluded, because it has its own editor and
@@ -31,16 +29,6 @@ export interface FileSet extends LinkedOptions {
 }
 
 export const NO_FILES: FileSet = { files: [null, null], layouts: [] };
-
-/** The result of comparing more files than a link or a report can hold. */
-export interface WholeResult extends Pick<FolderVerdict, "verdict"> {
-  /** A headline, and then the details. */
-  readonly lines: readonly string[];
-  /** Set for three or more files, except in older links. */
-  readonly names?: readonly string[];
-  /** Set for two folders. A pair's options have only the part of `selection` that applies to it. */
-  readonly folders?: { readonly names: readonly string[]; readonly selection: FileSelection };
-}
 
 export interface PackedLink {
   /** Null if there is nothing to link to, or too much. */

@@ -1,9 +1,9 @@
 import { useRef } from "preact/hooks";
 import type { Report } from "../../../report/schema.ts";
 import { renderText } from "../../../report/text.ts";
-import type { InputFile } from "../../engine/protocol.ts";
+import type { InputFile, WholeResult } from "../../engine/protocol.ts";
 import type { CompareOutcome } from "../../model/compare/comparison.ts";
-import { describeOptions, NO_FILES, type WholeResult } from "../../model/compare/packed_files.ts";
+import { describeOptions, NO_FILES } from "../../model/compare/packed_files.ts";
 import { addressOf, Outdated } from "../parts/copy.tsx";
 import { ResultDetails, Share, withLink } from "../parts/share.tsx";
 import { useCompare } from "./use_compare.ts";
