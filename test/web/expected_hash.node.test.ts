@@ -126,7 +126,7 @@ test("after an edit on the home page, Copy stays and copies the new hash", async
 test("the file button keeps a click that commits an edit and so moves the button", async () => {
   const page = await open("#verify?lab=zab&seed=1&nodes=3&rounds=100&proposals=1");
   await page.locator(".expected-hash").waitFor();
-  await page.getByLabel("nodes").fill("many");
+  await page.getByLabel("nodes", { exact: true }).fill("many");
   const button = page.locator(".dropzone .file");
   await button.hover({ position: { x: 9, y: 2 } });
   const before = await button.boundingBox();
