@@ -73,7 +73,7 @@ test("the page shows an error and no hash for wrong flags", async () => {
     [FLAGS.replace("5", "'<b>5'"), 'seed is "<b>5"'],
   ] as const) {
     await field.fill(text);
-    expect(await page.locator(".expected-hash").count()).toBe(0);
+    await expect.poll(() => page.locator(".expected-hash").count()).toBe(0);
     expect(await page.locator(".own-flags .error").innerText()).toContain(said);
   }
   expect(await overflowsWindow(page)).toBe(false);
@@ -132,7 +132,7 @@ test("the file button keeps a click that commits an edit and so moves the button
   const before = await button.boundingBox();
   const chooser = page.waitForEvent("filechooser");
   await page.mouse.down();
-  await page.locator(".faulty").waitFor();
+  await page.locator(".run-hash .error").waitFor();
   expect(await button.boundingBox()).not.toEqual(before);
   await page.mouse.up();
   await chooser;
