@@ -184,8 +184,7 @@ function countLine(answer: Answer): string[] {
   const total = Object.values(totals).reduce((sum, count) => sum + count, not_run);
   const badCases = cases
     .filter(({ outcome }) => isBad(outcome))
-    // List digest-only failures last: their final hash is correct, so they are confusing examples.
-    .sort((a, b) => Number(isDigestsFailure(a)) - Number(isDigestsFailure(b)));
+    .sort((a, b) => Number(lacksWrongOutput(a)) - Number(lacksWrongOutput(b)));
   if (badCases.length === 0) return files ? [visible(describeMatchingFolders(cases))] : [];
   const all = plural(total, files ? "file" : "case");
   const ordered = regressionsFirst(badCases, ({ outcome }) => [outcome]);
@@ -211,6 +210,11 @@ function countLine(answer: Answer): string[] {
     ...describeDisagreement(exam).map(visible),
   ];
   return [program + [...counts, ...facts].join("; ")];
+}
+
+/** Whether a failure is only in the digests or the exit code. The log explains the others first. */
+function lacksWrongOutput(testCase: SummarizedCase): boolean {
+  return isDigestsFailure(testCase) || (testCase.outcome === "failed" && testCase.trouble !== null);
 }
 
 function describeBadOutcome(testCase: SummarizedCase): string {

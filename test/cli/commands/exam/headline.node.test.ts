@@ -12,7 +12,5 @@ test("a custom lab's first line begins with the case that the log explains", asy
     write(cwd, `lab/${name}.out`, "right\n");
   }
   const { stdout } = await runCli(["exam", "--lab=./lab", "--program=grep -v valid"], { cwd });
-  expect(stdout).toMatch(
-    /^1 of 2 cases failed: b; 1 of 2 cases failed \(rejected\): a\nFAILED +lab\/b/,
-  );
+  expect(stdout).toMatch(/^2 of 2 cases failed: b, a\nFAILED +lab\/b/);
 });
