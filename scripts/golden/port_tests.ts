@@ -18,8 +18,8 @@ const PORTS = join(import.meta.dirname, "../../conformance/ports");
 export async function portTestFiles(): Promise<NewFiles> {
   const all: NewFiles = new Map();
   for (const lab of LABS) {
-    const { files, recorded } = await exportLab(lab, casesOf(lab, lab.suites[0]), lab.id);
-    files.set(OFFSET_TABLE, await offsetTable(recorded));
+    const { files, customLab } = await exportLab(lab, casesOf(lab, lab.suites[0]), lab.id);
+    files.set(OFFSET_TABLE, await offsetTable(customLab));
     for (const [path, content] of files) {
       // Omit .digests and .txt files, which are large and which no test reads.
       if (!/\.(digests|txt)$/.test(path)) all.set(join(PORTS, "testdata", lab.id, path), content);

@@ -4,7 +4,7 @@ import type { Provenance } from "./expected.ts";
  * The interface shared by all three kinds of lab:
  *
  * - a built-in lab computes the expected dump by simulation (src/engine/local_checker.ts);
- * - a recorded lab reads it from stored files (src/custom_labs/custom_lab.ts);
+ * - a custom lab reads it from stored files (src/custom_labs/custom_lab.ts);
  * - a reference program writes it on demand (src/cli/lab_folder/expected_dumps.ts).
  *
  * Diagnosis, traces and events need a simulation, so they use `Lab` in lab.ts instead.

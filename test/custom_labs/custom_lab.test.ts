@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { readCases } from "../../src/custom_labs/cases/read_cases.ts";
 import { customCase, openCustomLab, readGoldenDump } from "../../src/custom_labs/custom_lab.ts";
-import { checkRecorded, checkRecordedHash } from "../../src/engine/custom_labs/check_recorded.ts";
+import { checkCustomHash, checkCustomOutput } from "../../src/engine/custom_labs/check_custom.ts";
 import { reportSchema } from "../../src/report/schema.ts";
 import { renderText } from "../../src/report/text.ts";
 import { orchardDump, orchardFiles } from "../support/orchard.ts";
@@ -21,7 +21,7 @@ async function checked(dump: Uint8Array) {
   const lab = await open(orchardFiles());
   const testCase = customCase(lab, "orchard/spring");
   const right = await readGoldenDump(lab, testCase);
-  return checkRecorded(lab, testCase, right, dump, { name: "dump.bin" }, REPRODUCE);
+  return checkCustomOutput(lab, testCase, right, dump, { name: "dump.bin" }, REPRODUCE);
 }
 
 test("a dump is compared with the recorded one, without the fields that may differ", async () => {
@@ -42,8 +42,8 @@ test("a wrong hash gives no verdict if the layout ignores a field", async () => 
     const lab = await open(files);
     const testCase = customCase(lab, "spring");
     const right = await readGoldenDump(lab, testCase);
-    expect(checkRecordedHash(lab, testCase, right, right.sha256, REPRODUCE).verdict).toBe("match");
-    return checkRecordedHash(lab, testCase, right, "0".repeat(64), REPRODUCE);
+    expect(checkCustomHash(lab, testCase, right, right.sha256, REPRODUCE).verdict).toBe("match");
+    return checkCustomHash(lab, testCase, right, "0".repeat(64), REPRODUCE);
   };
   await expect(hashOf()).rejects.toThrow("saved_at may differ; send the dump instead");
   files.delete("layout.ksy");

@@ -17,16 +17,16 @@ import { LabFileError, type ServedLab } from "../../custom_labs/lab_files.ts";
 import { chooseFileName, findNamedFiles } from "../../custom_labs/printed_files.ts";
 import { caseOfParameters, parameterNames } from "../../diagnose/served/case_parameters.ts";
 import { type LabWithSource, withSource } from "../../diagnose/served/lab_source.ts";
-import { recordedVersions } from "../../engine/custom_labs/check_recorded.ts";
+import { customLabVersions } from "../../engine/custom_labs/check_custom.ts";
 import {
   caseUrl,
   checkServed,
   formatServedCommand,
 } from "../../engine/custom_labs/check_served.ts";
-import { recordedDigestsReport } from "../../engine/custom_labs/recorded_digests.ts";
+import { customDigestsReport } from "../../engine/custom_labs/custom_digests.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
-import { partFilter, partQuery, recordedDigestsText } from "../../report/runs/digests_report.ts";
+import { customDigestsText, partFilter, partQuery } from "../../report/runs/digests_report.ts";
 import { postCommand } from "../../report/text_parts/curl_command.ts";
 import { extractCustomLabHash } from "../bodies/submission_body.ts";
 import { readTextBody } from "../bodies/whole_body.ts";
@@ -40,9 +40,9 @@ import { resolveStepRange } from "../http/range.ts";
 import { LARGE_BODY } from "../http/respond.ts";
 import {
   customLabDocument,
+  customLabSummary,
+  customScenarios,
   customSuites,
-  recordedScenarios,
-  recordedSummary,
   summarizeCustomLab,
 } from "./custom_documents.ts";
 import { readSubmittedPart } from "./custom_part.ts";
@@ -55,7 +55,7 @@ export function customLabSummaries(c: AppContext, served: readonly ServedLab[]) 
   return Promise.all(
     served.map(async (servedLab) => {
       try {
-        return recordedSummary(await openServedLab(c, servedLab));
+        return customLabSummary(await openServedLab(c, servedLab));
       } catch (error) {
         if (!(error instanceof LabFileError)) throw error;
         return summarizeCustomLab(servedLab.id, `Can't be used: ${error.message}`, []);
@@ -108,12 +108,12 @@ export async function adaptCustomLab(
   return {
     id,
     simulation: null,
-    recorded: lab,
+    customLab: lab,
     withCaching: (facts, make) => withCaching(c, lab, facts, make),
     document: async () => customLabDocument(lab),
     scenarios: () => allScenarios(lab),
     scenario: async (name) =>
-      findOrThrow(recordedScenarios(lab), name, "id", `${id} has no recorded scenario`),
+      findOrThrow(customScenarios(lab), name, "id", `${id} has no recorded scenario`),
     suites: async () => customSuites(lab),
     suite: async (name) => ({
       summary: findOrThrow(customSuites(lab), name, "suite", `${id} has no suite`),
@@ -123,7 +123,7 @@ export async function adaptCustomLab(
     flagsOf: (name) => customCase(lab, name).flags,
     parameters: () => [...new Set(["scenario", "after", ...parameterNames(lab)])],
     resolveRun: async (parameters, missing) =>
-      recordedRun(c, lab, caseOf(lab, parameters, missing), runContext),
+      customRun(c, lab, caseOf(lab, parameters, missing), runContext),
   };
 }
 
@@ -133,7 +133,7 @@ export async function adaptCustomLab(
  */
 async function allScenarios(lab: CustomLab): Promise<ScenarioDocument[]> {
   const issue = await describeUnrecordedCases(lab);
-  if (issue === null) return recordedScenarios(lab);
+  if (issue === null) return customScenarios(lab);
   const detail = `${lab.id}/${issue}`;
   throw new Problem("lab-file", [{ detail }]);
 }
@@ -168,11 +168,11 @@ function withCaching(
   facts: readonly unknown[],
   make: () => Promise<Response>,
 ): Promise<Response> {
-  const all = [lab.id, JSON.stringify([facts, recordedVersions(lab)])];
+  const all = [lab.id, JSON.stringify([facts, customLabVersions(lab)])];
   return respondWithEtag(c, all, { "Cache-Control": "no-cache" }, make);
 }
 
-function recordedRun(
+function customRun(
   c: AppContext,
   lab: CustomLab,
   testCase: CustomCase,
@@ -203,7 +203,7 @@ function recordedRun(
     metadata: async () => ({
       ...{ lab: id, scenario: testCase.name, parameters: {}, after: null },
       ...(ignored.length > 0 && { ignored: [...ignored] }),
-      ...{ command, versions: recordedVersions(lab) },
+      ...{ command, versions: customLabVersions(lab) },
     }),
     dump,
     async *digests({ from = 0, until = Number.POSITIVE_INFINITY, stride = 1 }) {
@@ -233,11 +233,11 @@ function recordedRun(
       const { text } = await readTextBody(c.req.raw, LIMITS.recorded_body_bytes, runContext);
       const { actual, part } = readSubmittedPart(text, expected, asked);
       const file = chooseFileName("digests.txt", named);
-      const report = recordedDigestsReport(lab, testCase, expected, actual, part, {
+      const report = customDigestsReport(lab, testCase, expected, actual, part, {
         program: `${command} --digests${partFilter(run, asked)} > ${file}`,
         curl: postCommand(file, caseUrl(served, "digests/verify") + partQuery(run, asked)),
       });
-      return { report, text: () => recordedDigestsText(report) };
+      return { report, text: () => customDigestsText(report) };
     },
   };
 }

@@ -4,7 +4,7 @@ import { type CustomLab, expectationOf } from "../../custom_labs/custom_lab.ts";
 import { inputHref, queryValue } from "../../custom_labs/inputs/input_cases.ts";
 import { findNamedFiles } from "../../custom_labs/printed_files.ts";
 import type { LabWithSource } from "../../diagnose/served/lab_source.ts";
-import { recordedVersions } from "../../engine/custom_labs/check_recorded.ts";
+import { customLabVersions } from "../../engine/custom_labs/check_custom.ts";
 import { formatServedCommand } from "../../engine/custom_labs/check_served.ts";
 import { givenValues } from "../../engine/files/compare_options.ts";
 import { leftOutOf } from "../../exam/exam_of.ts";
@@ -21,10 +21,10 @@ import type {
 /** The id of the suite with all cases. The GitHub action uses it. */
 export const SUITE_ID = "published";
 
-export function recordedSummary(lab: CustomLab): z.infer<typeof labSummarySchema> {
+export function customLabSummary(lab: CustomLab): z.infer<typeof labSummarySchema> {
   const { id } = lab;
   const cases = lab.cases.filter(({ isRejected }) => !isRejected);
-  const scenarios = recordedScenarios(lab).map((scenario) => scenario.id);
+  const scenarios = customScenarios(lab).map((scenario) => scenario.id);
   const part = scenarios.length < cases.length ? `${scenarios.length} of ` : "";
   const hasHashes =
     lab.printsHash || cases.some((testCase) => expectationOf(lab, testCase)?.size_bytes === null);
@@ -41,12 +41,12 @@ export function summarizeCustomLab(
 }
 
 /** Lists the cases that have an expected dump or hash. */
-export function recordedScenarios(recorded: CustomLab): ScenarioDocument[] {
-  const { id: lab, cases } = recorded;
+export function customScenarios(customLab: CustomLab): ScenarioDocument[] {
+  const { id: lab, cases } = customLab;
   const named = findNamedFiles([], cases);
   return cases.flatMap((testCase) => {
     const { name, input } = testCase;
-    const known = expectationOf(recorded, testCase);
+    const known = expectationOf(customLab, testCase);
     if (known === undefined) return [];
     const { size_bytes, sha256 } = known;
     return {
@@ -93,7 +93,7 @@ export function customSuites(lab: LabWithSource): SuiteDocument[] {
 }
 
 export function customLabDocument(lab: CustomLab): LabDocument {
-  const { id, title, summary, kind } = recordedSummary(lab);
+  const { id, title, summary, kind } = customLabSummary(lab);
   const fields = lab.layout === null ? [] : listDeclaredFields(lab.layout);
   const layout = fields.map(({ path, type, doc }) => ({
     field: path,
@@ -113,7 +113,7 @@ export function customLabDocument(lab: CustomLab): LabDocument {
     kind,
     program: "PROGRAM",
     parameters: [],
-    scenarios: recordedScenarios(lab),
+    scenarios: customScenarios(lab),
     suites: [{ id: suite.id, title: suite.title, href: suite.href }],
     layout: withoutDuplicates(layout),
     layout_files: [...new Set([...(lab.layout?.files.values() ?? [])].map(({ file }) => file))],
@@ -122,7 +122,7 @@ export function customLabDocument(lab: CustomLab): LabDocument {
     runbook: withoutDuplicates(runbook),
     invariants: [],
     not_pinned: [],
-    versions: recordedVersions(lab),
+    versions: customLabVersions(lab),
   };
 }
 

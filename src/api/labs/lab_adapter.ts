@@ -28,7 +28,7 @@ export interface LabAdapter {
   readonly id: string;
   /** For endpoints that need a simulation; null if the lab has none. */
   readonly simulation: Lab | null;
-  readonly recorded?: CustomLab;
+  readonly customLab?: CustomLab;
   readonly withCaching: CachingWrapper;
   document(): Promise<LabDocument>;
   /** The published scenarios. */

@@ -32,7 +32,7 @@ export class ReferenceFailure extends UsageError {
   }
 }
 
-/** Provides a recorded lab's expected dumps: from its files, or by running a reference program. */
+/** Provides a custom lab's expected dumps: from its files, or by running a reference program. */
 export class ExpectedDumpSource implements AnyLab<CustomCase> {
   /** The --reference program; null if recorded dumps are used. */
   readonly reference: UserProgram | null;

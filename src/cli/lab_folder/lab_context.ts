@@ -33,7 +33,7 @@ import { ExpectedDumpSource } from "./expected_dumps.ts";
 import { endOfOptions, isServedLab } from "./lab_option.ts";
 import { openLabFolder, printLabWarnings, withLabFileErrors } from "./open_folder.ts";
 
-/** A parsed command line, with the recorded lab that it names. */
+/** A parsed command line, with the custom lab that it names. */
 export interface CustomLabContext {
   readonly commandLine: CommandLine;
   readonly folder: string;
@@ -47,7 +47,7 @@ export interface CustomLabContext {
   readonly programSettings: ProgramSettings;
 }
 
-/** The comparison options that apply to the dumps of a recorded lab. */
+/** The comparison options that apply to the dumps of a custom lab. */
 export const DUMP_OPTIONS = COMPARE_OPTIONS.filter(
   (option) => !option.isOnlyForDiff && !option.isOfOutput,
 )

@@ -3,7 +3,7 @@ import { hashInsteadOf } from "../../base/text/sent_instead.ts";
 import { finished } from "../../base/work.ts";
 import { EntryError } from "../../build/walk_folder.ts";
 import { ignoredBy } from "../../custom_labs/custom_lab.ts";
-import { checkRecordedHash } from "../../engine/custom_labs/check_recorded.ts";
+import { checkCustomHash } from "../../engine/custom_labs/check_custom.ts";
 import { describeEmptyFolder } from "../../engine/files/folder_dump.ts";
 import { REPORT_OPTIONS } from "../arguments/options.ts";
 import { readDumpOrHash } from "../arguments/recognised_scenario.ts";
@@ -13,7 +13,7 @@ import { writeReport } from "../output/report_output.ts";
 import { UserProgram } from "../program/user_program.ts";
 import { describeEntryError, isFolder, readFileDump } from "../system/files.ts";
 import { readFolderDump } from "../system/folder_dump.ts";
-import { checkRecordedDump, customLabCommands } from "./folder_report.ts";
+import { checkCustomDump, customLabCommands } from "./folder_report.ts";
 import { DUMP_OPTIONS, readLabContext, selectedCase, selectedStep } from "./lab_context.ts";
 
 export async function verifyCustomLab(folder: string, call: Invocation): Promise<number> {
@@ -42,8 +42,8 @@ export async function verifyCustomLab(folder: string, call: Invocation): Promise
   const source = { ...(file && { name: file }), isSubmitted: true };
   const report =
     "sha256" in input
-      ? checkRecordedHash({ ...lab, ignored }, testCase, expected, input.sha256, reproduce)
-      : await checkRecordedDump(context, program, testCase, expected, input.dump, source);
+      ? checkCustomHash({ ...lab, ignored }, testCase, expected, input.sha256, reproduce)
+      : await checkCustomDump(context, program, testCase, expected, input.dump, source);
   const name = `${lab.id}/${testCase.name}`;
   return writeReport(commandLine, report, {
     name,

@@ -50,7 +50,7 @@ interface DumpOptions {
   readonly isPerturbed?: boolean;
 }
 
-/** A user's program in a recorded lab. Its output limit is higher than in a built-in lab. */
+/** A user's program in a custom lab. Its output limit is higher than in a built-in lab. */
 export class UserProgram {
   readonly command: string;
   readonly collector: OutputCollector;

@@ -31,18 +31,18 @@ export async function withSource(lab: CustomLab, registry: Registry): Promise<La
   return { ...lab, source: sources.get(lab.cases) ?? null };
 }
 
-async function findSource(recorded: CustomLab, registry: Registry): Promise<LabSource | null> {
-  const { hasInputs, layoutId, manifest, files } = recorded;
+async function findSource(customLab: CustomLab, registry: Registry): Promise<LabSource | null> {
+  const { hasInputs, layoutId, manifest, files } = customLab;
   if (hasInputs) return null;
   const named = await registry.find(({ id }) => id === layoutId)?.load();
-  const suite = named && (await closestSuite(named, recorded));
+  const suite = named && (await closestSuite(named, customLab));
   if (suite) return { lab: named, suite };
   const [smallest] = [...(manifest?.cases ?? [])]
     .filter(([, testCase]) => testCase.size_bytes !== null)
     .sort(([, a], [, b]) => (a.size_bytes ?? 0) - (b.size_bytes ?? 0));
   const dump = smallest && (await files.read(goldenFile(smallest[0])));
   const lab = dump && (await findLabByMagic(registry, dump)?.load());
-  return lab ? { lab, suite: await closestSuite(lab, recorded) } : null;
+  return lab ? { lab, suite: await closestSuite(lab, customLab) } : null;
 }
 
 /**

@@ -15,7 +15,7 @@ import {
 import { expectedDumpSize, type ReferenceDump } from "../../labs/any_lab.ts";
 import type { Report } from "../../report/schema.ts";
 import { postCommand } from "../../report/text_parts/curl_command.ts";
-import { checkRecorded, checkRecordedHash } from "./check_recorded.ts";
+import { checkCustomHash, checkCustomOutput } from "./check_custom.ts";
 import { labSettings } from "./lab_settings.ts";
 
 /** A case in a custom lab that the oracle at `origin` serves. */
@@ -48,9 +48,9 @@ export async function checkServed(
   const { lab, testCase } = served;
   const reproduce = commandsFor(served, expectedDumpSize(expected) ?? 0);
   if (typeof submission === "string")
-    return checkRecordedHash(lab, testCase, expected, submission, reproduce);
+    return checkCustomHash(lab, testCase, expected, submission, reproduce);
   const settings = await labSettings(lab, runContext);
-  const report = await checkRecorded(
+  const report = await checkCustomOutput(
     lab,
     testCase,
     expected,

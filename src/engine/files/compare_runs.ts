@@ -5,7 +5,7 @@ import { IGNORE_LEFTOVER_KEY } from "../../files/formats/kaitai/layout/field_typ
 import type { LayoutFile } from "../../files/formats/kaitai/layout/read_layout.ts";
 import { describePlace } from "../../report/files/difference_messages.ts";
 import { orderDocument } from "../../report/files/order_messages.ts";
-import { compareLabDumps } from "../custom_labs/check_recorded.ts";
+import { compareLabDumps } from "../custom_labs/check_custom.ts";
 
 const LISTED_NAMES = 8;
 

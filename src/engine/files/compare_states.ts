@@ -5,7 +5,7 @@ import type { CompareSettings } from "../../files/diff/files_findings.ts";
 import type { FormatDiff } from "../../files/diff/format_diff.ts";
 import { LINE_ENDS } from "../../files/formats/lines/text_value.ts";
 import { pathText } from "../../trees/path.ts";
-import { compareLabDumps } from "../custom_labs/check_recorded.ts";
+import { compareLabDumps } from "../custom_labs/check_custom.ts";
 import { absentMembers } from "./field_selection.ts";
 
 export interface StateDifference {

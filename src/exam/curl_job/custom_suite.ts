@@ -25,10 +25,10 @@ import {
   type NamedFiles,
 } from "../../custom_labs/printed_files.ts";
 import {
-  checkRecorded,
+  checkCustomOutput,
+  customLabVersions,
   notesOnUnknownByte,
-  recordedVersions,
-} from "../../engine/custom_labs/check_recorded.ts";
+} from "../../engine/custom_labs/check_custom.ts";
 import { ignoresNothing, labSettings } from "../../engine/custom_labs/lab_settings.ts";
 import { mayHoldSecret } from "../../engine/custom_labs/secrets.ts";
 import type { CompareSettings } from "../../files/diff/files_findings.ts";
@@ -123,7 +123,7 @@ export async function verifyCustomSuite(
   for (const { testCase, result } of explained)
     Object.assign(result, await reader.quote(testCase, outputs[testCase.index] as CaseOutputs));
   if (posted.isPending) return null;
-  const facts = { program: "", lab: lab.id, suite, versions: recordedVersions(lab) };
+  const facts = { program: "", lab: lab.id, suite, versions: customLabVersions(lab) };
   const folder = { path: lab.id, flags: null, reference: null, recorded_by: null };
   const cases = results.map(({ result }) => result);
   const findings = summarizeTally(withPostedFlags(context.posted, tally));
@@ -286,7 +286,7 @@ class CaseReader {
     const { runContext } = this.context;
     await runContext.queue?.();
     const expected = await this.readExpected(testCase);
-    return checkRecorded(
+    return checkCustomOutput(
       lab,
       withOnlyOutput("dump", testCase),
       expected,
@@ -336,7 +336,7 @@ class CaseReader {
       parameters: {},
       after: null,
       provenance: "recorded",
-      versions: recordedVersions(lab),
+      versions: customLabVersions(lab),
     } as const;
     const reproduce = this.reproduce(testCase, output);
     const files = {

@@ -230,7 +230,7 @@ export function digestsBlocks(
 }
 
 /** Renders the report for a custom lab, which has recorded digests but no simulation. */
-export function recordedDigestsText(report: DigestsReport): string {
+export function customDigestsText(report: DigestsReport): string {
   const { verdict, lab, scenario, reproduce } = report;
   const words = { step_name: "step" };
   const groups = [[block("rerun", reproduce.program, reproduce.curl)], placeBlocks(words, report)];

@@ -44,7 +44,7 @@ export interface NamedRun {
 /** Finds the run that flags specify, without simulating it. Equal runs get equal subjects. */
 export async function runOfFlags(lab: LabPreview | ServedPreview, text: string): Promise<NamedRun> {
   if ("total" in lab) {
-    const { subject } = recordedHash(lab, text);
+    const { subject } = hashInCustomLab(lab, text);
     return { subject, title: `${lab.name}, case ${subject.scenario}` };
   }
   const scenario = await scenarioOfSubject(await parseFlags(lab.id, text));
@@ -68,7 +68,7 @@ export async function hashOfFlags({
   readonly lab: string | ServedPreview;
   readonly text: string;
 }): Promise<HashWithQuery> {
-  if (typeof lab !== "string") return recordedHash(lab, text);
+  if (typeof lab !== "string") return hashInCustomLab(lab, text);
   const subject = await parseFlags(lab, text);
   const { scenario, parameters, after } = subject;
   const query = {
@@ -131,7 +131,7 @@ function requireFlags(lab: Lab, flagValues: Readonly<Record<string, string>>): v
   if (missing.length > 0) throw new FlagsError(`${lab.program} also needs ${missing.join(", ")}.`);
 }
 
-function recordedHash({ id, scenarios, total }: ServedPreview, text: string): HashWithQuery {
+function hashInCustomLab({ id, scenarios, total }: ServedPreview, text: string): HashWithQuery {
   const [firstMatch, secondMatch] = casesOfCommand(text, scenarios);
   if (firstMatch === undefined) {
     const which = total > scenarios.length ? `first ${scenarios.length} cases` : "cases";

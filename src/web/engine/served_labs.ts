@@ -17,7 +17,7 @@ import { LabFileError } from "../../custom_labs/lab_files.ts";
 import { caseOfParameters } from "../../diagnose/served/case_parameters.ts";
 import { type LabWithSource, withSource } from "../../diagnose/served/lab_source.ts";
 import { recogniseServed } from "../../diagnose/served/recognise_served.ts";
-import { compareLabDumps } from "../../engine/custom_labs/check_recorded.ts";
+import { compareLabDumps } from "../../engine/custom_labs/check_custom.ts";
 import { checkServed } from "../../engine/custom_labs/check_served.ts";
 import { labSettings } from "../../engine/custom_labs/lab_settings.ts";
 import { describeEmptyFolder, isJoinedFolder, joinFolder } from "../../engine/files/folder_dump.ts";

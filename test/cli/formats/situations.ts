@@ -190,7 +190,7 @@ const CUSTOM_LABS: Situation[] = [
     essentials: ["2 passed, 0 failed"],
   },
   {
-    name: "a wrong port of a recorded lab",
+    name: "a wrong port of a custom lab",
     files: custom("", LATE),
     isRecorded: true,
     command: "exam --lab ./lab --program 'sh port.sh'",

@@ -4,7 +4,7 @@ import { LIMITS } from "../../../src/base/limits.ts";
 import { sha256Hex } from "../../../src/base/sha256.ts";
 import { hashInsteadOf } from "../../../src/base/text/sent_instead.ts";
 import { customCase, openCustomLab } from "../../../src/custom_labs/custom_lab.ts";
-import { checkRecorded } from "../../../src/engine/custom_labs/check_recorded.ts";
+import { checkCustomOutput } from "../../../src/engine/custom_labs/check_custom.ts";
 import { checkServed } from "../../../src/engine/custom_labs/check_served.ts";
 import { compareInMemory } from "../../../src/engine/files/compare_bytes.ts";
 import { shownDivergence } from "../../../src/exam/divergence/shown_divergence.ts";
@@ -52,7 +52,7 @@ async function check(
   { layout = BOOK, correct = CORRECT, isSubmitted = true }: Setup = {},
 ): Promise<Report> {
   const lab = await openLab(layout);
-  const report = await checkRecorded(
+  const report = await checkCustomOutput(
     lab,
     customCase(lab, "small"),
     { dump: correct, sha256: await sha256Hex(correct), provenance: "recorded" },

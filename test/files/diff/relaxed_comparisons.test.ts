@@ -1,7 +1,7 @@
 import { encode } from "cbor2";
 import { gzipSync } from "fflate";
 import { describe, expect, test } from "vitest";
-import { compareLabDumps } from "../../../src/engine/custom_labs/check_recorded.ts";
+import { compareLabDumps } from "../../../src/engine/custom_labs/check_custom.ts";
 import { offsetInFiles } from "../../../src/report/dump/verdict_text.ts";
 import { reportOfFiles } from "../../../src/report/files/files_report.ts";
 import { reportOn as binaryReportOn } from "../../support/binary.ts";

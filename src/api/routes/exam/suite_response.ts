@@ -51,7 +51,7 @@ export async function suiteResponse(call: SuiteCall): Promise<Response> {
   const id = c.req.param("suite") ?? "";
   const settings = readFlagSettings(
     (option) => query[option],
-    lab.simulation ?? { cases: lab.recorded?.cases ?? [] },
+    lab.simulation ?? { cases: lab.customLab?.cases ?? [] },
   );
   const { names, usualName, verify } = lab.simulation
     ? await simulatedSuite(call, lab.simulation, id, settings)
@@ -75,7 +75,7 @@ export async function suiteResponse(call: SuiteCall): Promise<Response> {
           printsHash:
             lab.simulation !== null ||
             lab.printsHash === true ||
-            lab.recorded?.cases.some((testCase) => testCase.mayPrintHash) === true,
+            lab.customLab?.cases.some((testCase) => testCase.mayPrintHash) === true,
         });
 
   const isBudgetSmall = hasSmallBudget(runContext);
@@ -132,15 +132,15 @@ async function simulatedSuite(
 }
 
 async function customSuite({ lab }: SuiteCall, id: string): Promise<ServedSuite> {
-  const { recorded } = lab;
-  if (recorded === undefined) throw new Error(`${lab.id} is neither simulated nor recorded`);
+  const { customLab } = lab;
+  if (customLab === undefined) throw new Error(`${lab.id} is neither simulated nor custom`);
   const known = new Map((await lab.suite(id)).scenarios.map((scenario) => [scenario.id, scenario]));
   const { verifyCustomSuite } = await import("../../../exam/curl_job/custom_suite.ts");
   const { withLabFileProblems } = await import("../../labs/custom_adapter.ts");
   return {
-    names: recorded.cases.map(({ name }) => name),
+    names: customLab.cases.map(({ name }) => name),
     usualName: (name) => idInLab(lab, name),
     verify: (context) =>
-      withLabFileProblems(lab.id, verifyCustomSuite(recorded, id, known, context)),
+      withLabFileProblems(lab.id, verifyCustomSuite(customLab, id, known, context)),
   };
 }

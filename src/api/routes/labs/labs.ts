@@ -32,8 +32,8 @@ export const listLabs = defineEndpoint({
     const served = await servedLabs(c);
     if (served.length === 0) return jsonResponse({ labs }, 200, DOCUMENT_CACHE);
     const { customLabSummaries } = await import("../../labs/custom_adapter.ts");
-    const recorded = await customLabSummaries(c, served);
-    return jsonResponse({ labs: [...labs, ...recorded] }, 200, { "Cache-Control": "no-cache" });
+    const custom = await customLabSummaries(c, served);
+    return jsonResponse({ labs: [...labs, ...custom] }, 200, { "Cache-Control": "no-cache" });
   },
 });
 

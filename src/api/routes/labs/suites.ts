@@ -62,7 +62,7 @@ export const getSuite = defineEndpoint({
     const { format } = query;
     // Reject the text format for input-file labs: a job that reads only flags would run the program
     // without its input, and skip the invalid inputs.
-    if (format === "text" && lab.recorded?.hasInputs) {
+    if (format === "text" && lab.customLab?.hasInputs) {
       const detail = `the cases of ${lab.id} are input files, which this format can't list; use format=json`;
       throw new Problem("invalid-parameters", [{ parameter: "format", detail }]);
     }

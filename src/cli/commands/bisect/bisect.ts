@@ -39,7 +39,7 @@ export async function run(call: Invocation): Promise<number> {
     "../../lab_folder/lab_context.ts"
   );
   const { bisectCustomLab } = await import("./bisect_custom_lab.ts");
-  const { recordedVersions } = await import("../../../engine/custom_labs/check_recorded.ts");
+  const { customLabVersions } = await import("../../../engine/custom_labs/check_custom.ts");
   const context = await readLabContext(folder, call, [
     ...PROGRAM_OPTIONS,
     "steps",
@@ -57,7 +57,7 @@ export async function run(call: Invocation): Promise<number> {
   return write(commandLine, lab.id, testCase.name, bisection, {
     ...buildSettingsFields(context.programSettings),
     folder: folderInfoOf(context),
-    versions: recordedVersions(lab),
+    versions: customLabVersions(lab),
   });
 }
 

@@ -25,7 +25,7 @@ import { type Paint, paragraphs, verdictLine } from "../../../report/text_parts/
 import { visible, visibleWord } from "../../../report/text_parts/visible.ts";
 import { integerOption } from "../../arguments/options.ts";
 import { notice, UsageError } from "../../arguments/usage.ts";
-import { checkRecordedDump } from "../../lab_folder/folder_report.ts";
+import { checkCustomDump } from "../../lab_folder/folder_report.ts";
 import { type CustomLabContext, folderCase, folderInfoOf } from "../../lab_folder/lab_context.ts";
 import { collectDigests } from "../../program/collect_case.ts";
 import { failureWithFlag, ProgramFailure } from "../../program/program_feed.ts";
@@ -46,7 +46,7 @@ import { linesBefore } from "./lines_before.ts";
 import { type SkippedSteps, searchUnproven, unprovenSteps } from "./unproven_steps.ts";
 
 /**
- * Bisects a case of a recorded lab: against the states of a reference program if possible, else by
+ * Bisects a case of a custom lab: against the states of a reference program if possible, else by
  * digests alone.
  */
 export function bisectCustomLab(
@@ -326,7 +326,7 @@ class ReferenceSteps implements SteppedCase {
     const { context, program, testCase, digests } = this;
     const dump = await program.dump(testCase);
     if (!Buffer.isBuffer(dump)) throw new ProgramFailure(dump);
-    const report = await checkRecordedDump(
+    const report = await checkCustomDump(
       context,
       program,
       testCase,
@@ -405,7 +405,7 @@ class ReferenceSteps implements SteppedCase {
     const difference = await stateDifference(context, expected.dump, dump);
     const { only = [], line = null } = difference ?? {};
     const settings = { ...context.settings, only };
-    const report = await checkRecordedDump(
+    const report = await checkCustomDump(
       { ...context, settings },
       program,
       testCase,

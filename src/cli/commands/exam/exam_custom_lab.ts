@@ -3,10 +3,10 @@ import { adviseOnGuessedFlags } from "../../../custom_labs/cases/guessed_flags.t
 import type { CustomCase } from "../../../custom_labs/cases/read_cases.ts";
 import { needsRecording } from "../../../custom_labs/custom_lab.ts";
 import {
-  checkRecordedHash,
+  checkCustomHash,
+  customLabVersions,
   isQuickMatch,
-  recordedVersions,
-} from "../../../engine/custom_labs/check_recorded.ts";
+} from "../../../engine/custom_labs/check_custom.ts";
 import { ignoresNothing } from "../../../engine/custom_labs/lab_settings.ts";
 import { changedBetween } from "../../../engine/files/compare_runs.ts";
 import type { Case } from "../../../exam/exam.ts";
@@ -28,7 +28,7 @@ import {
   readExpectation,
   servedExpectation,
 } from "../../lab_folder/expectation.ts";
-import { checkRecordedDump, customLabCommands } from "../../lab_folder/folder_report.ts";
+import { checkCustomDump, customLabCommands } from "../../lab_folder/folder_report.ts";
 import {
   type CustomLabContext,
   DUMP_OPTIONS,
@@ -193,14 +193,14 @@ export async function collectAndCompare(
     const asking = withOnlyOutput(name, customCase);
     const report =
       name === "hash"
-        ? checkRecordedHash(
+        ? checkCustomHash(
             context.lab,
             asking,
             expected.hash,
             output.sha256,
             customLabCommands(context, program, asking),
           )
-        : await checkRecordedDump(
+        : await checkCustomDump(
             context,
             program,
             asking,
@@ -335,7 +335,7 @@ export class CustomLabProgram implements ConcludingExaminer<FolderCase> {
       ...context.expectedDumps.adviceOn(results),
       ...adviseOnGuessedFlags(context.lab, results),
     ];
-    const facts = { versions: recordedVersions(context.lab), ...(notes.length > 0 && { notes }) };
+    const facts = { versions: customLabVersions(context.lab), ...(notes.length > 0 && { notes }) };
     const folder = (lacks_steps: boolean) => ({ ...folderInfoOf(context), lacks_steps });
     const failed = results.find(
       (run) => run.result.outcome === "failed" && run.result.report && !isKnownFailure(run),

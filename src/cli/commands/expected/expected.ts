@@ -1,5 +1,5 @@
 import { digestText } from "../../../custom_labs/golden/digest_list.ts";
-import { describeIgnoredFields } from "../../../engine/custom_labs/check_recorded.ts";
+import { describeIgnoredFields } from "../../../engine/custom_labs/check_custom.ts";
 import { simulatedLab } from "../../../engine/local_checker.ts";
 import { formatSuiteTable, type SuiteRow } from "../../../exam/plan/suite_table.ts";
 import { type AnyLab, ONLY_HASHES } from "../../../labs/any_lab.ts";
@@ -45,8 +45,8 @@ export async function run(call: Invocation): Promise<number> {
     return print(commandLine, expectedDumps, selectedCase(context), selectedStep(commandLine));
   }
   checkTableOptions(commandLine);
-  const { listRecordedRows } = await import("./suite_rows.ts");
-  const rows = await listRecordedRows(context);
+  const { listCustomRows } = await import("./suite_rows.ts");
+  const rows = await listCustomRows(context);
   warnOfIgnoredFields(lab);
   return printTable(commandLine, rows);
 }

@@ -21,7 +21,7 @@ export async function listSimulatedRows(lab: Lab, suite: string): Promise<SuiteR
 }
 
 /** Throws a UsageError if a case isn't recorded, and there is no reference program to run. */
-export async function listRecordedRows({
+export async function listCustomRows({
   lab,
   expectedDumps,
 }: CustomLabContext): Promise<SuiteRow[]> {

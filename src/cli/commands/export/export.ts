@@ -36,7 +36,7 @@ export async function run(call: Invocation): Promise<number> {
   const folder = commandLine.positionals[0] ?? existing;
   if (!folder) throw new UsageError("missing folder; usage: assay export --lab LAB FOLDER");
   const labFolder = existing ?? folder;
-  const { files, recorded } = await (existing === null ? newLab : existingLab)(
+  const { files, customLab } = await (existing === null ? newLab : existingLab)(
     commandLine,
     labFolder,
   );
@@ -45,9 +45,9 @@ export async function run(call: Invocation): Promise<number> {
   const table = join(labFolder, OFFSET_TABLE);
   const tests = languages.map((language) => testFile(language, folder, labFolder));
   for (const { path, source } of tests) if (source !== null) all.set(path, source);
-  const skipsDigests = tests.length > 0 && (await hasDigests(recorded));
+  const skipsDigests = tests.length > 0 && (await hasDigests(customLab));
   const render = (paint: Paint) => [
-    `${existing === null ? folder : table} has ${plural(recorded.cases.length, "case")}.`,
+    `${existing === null ? folder : table} has ${plural(customLab.cases.length, "case")}.`,
     ...tests.flatMap((test) => describeTest(test, paint)),
     ...(skipsDigests ? [paint("prose", ONLY_DUMPS)] : []),
     ...(existing === null && tests.length === 0 ? adviceOnRecording(folder, paint) : []),
@@ -56,16 +56,16 @@ export async function run(call: Invocation): Promise<number> {
   const text = renderForStdout(commandLine, (paint) => paragraphs([render(paint)]));
   const renewed: NewFiles = new Map();
   if (languages.length > 0 || existing !== null) {
-    const isForeign = isForeignTable((await readLabText(recorded.files, OFFSET_TABLE)) ?? "");
-    const content = await withLabFileErrors(labFolder, offsetTable(recorded));
+    const isForeign = isForeignTable((await readLabText(customLab.files, OFFSET_TABLE)) ?? "");
+    const content = await withLabFileErrors(labFolder, offsetTable(customLab));
     (isForeign ? all : renewed).set(table, content);
   }
   for (const [path, content] of files) all.set(join(labFolder, path), content);
   writeNewFiles(all, renewed);
   process.stdout.write(text);
-  if (!LAB_ID.test(recorded.id) || REGISTRY.some(({ id }) => id === recorded.id)) {
+  if (!LAB_ID.test(customLab.id) || REGISTRY.some(({ id }) => id === customLab.id)) {
     notice(
-      `assay export: an oracle can't serve a lab named ${recorded.id}; rename the folder to serve it`,
+      `assay export: an oracle can't serve a lab named ${customLab.id}; rename the folder to serve it`,
     );
   }
   return EXIT.match;
@@ -110,7 +110,7 @@ async function existingLab(commandLine: CommandLine, folder: string): Promise<Ex
   if (option !== undefined) {
     throw new UsageError(`--${option} is for built-in labs; a test runs all cases of ${folder}`);
   }
-  const recorded = await openLabFolder(folder);
-  printLabWarnings(folder, recorded, recorded.missingInputs);
-  return { files: new Map(), recorded };
+  const customLab = await openLabFolder(folder);
+  printLabWarnings(folder, customLab, customLab.missingInputs);
+  return { files: new Map(), customLab };
 }

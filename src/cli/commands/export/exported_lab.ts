@@ -26,7 +26,7 @@ import { runbookHints } from "./runbook_hints.ts";
 export interface ExportedLab {
   /** Keyed by path, relative to the lab's folder. */
   readonly files: NewFiles;
-  readonly recorded: CustomLab;
+  readonly customLab: CustomLab;
 }
 
 /** Makes an exported lab accept the same programs as the built-in one. */
@@ -85,5 +85,5 @@ export async function exportLab(
   const ordered = [...files].sort(
     ([a], [b]) => Number(a === CASES_FILE) - Number(b === CASES_FILE),
   );
-  return { files: new Map(ordered), recorded: await openCustomLab(id, { read }) };
+  return { files: new Map(ordered), customLab: await openCustomLab(id, { read }) };
 }

@@ -84,7 +84,7 @@ export async function crossRandomScenarios(
 
 type DrawnCase = FolderCase & { readonly drawn: DrawnFlags };
 
-/** `assay random --cross` in a recorded lab. Returns the exit code. */
+/** `assay random --cross` in a custom lab. Returns the exit code. */
 export async function crossRandomFlags(
   plan: Omit<RandomPlan, "reference" | "programs">,
   interruption: Interruption,

@@ -41,7 +41,7 @@ const OPTIONS = [
 ] as const;
 
 /**
- * `assay random` for a recorded lab: compares programs with a reference on random flags. Returns
+ * `assay random` for a custom lab: compares programs with a reference on random flags. Returns
  * the exit code.
  */
 export async function randomCustomLab(

@@ -61,7 +61,7 @@ describe("annotate", () => {
   });
 });
 
-describe("a recorded lab", () => {
+describe("a custom lab", () => {
   const lab = join(folder, "units");
   mkdirSync(lab);
   write(lab, "cases.tsv", "--n 1\tone\n");

@@ -4,18 +4,18 @@ import { printedHashOf } from "../../../../custom_labs/cases/case_output.ts";
 import type { CustomCase } from "../../../../custom_labs/cases/read_cases.ts";
 import { hasGoldenDigests } from "../../../../custom_labs/custom_lab.ts";
 import {
-  checkRecorded,
+  checkCustomOutput,
+  customLabVersions,
   isQuickMatch,
   notesOnUnknownByte,
-  recordedVersions,
-} from "../../../../engine/custom_labs/check_recorded.ts";
+} from "../../../../engine/custom_labs/check_custom.ts";
 import { ignoresNothing } from "../../../../engine/custom_labs/lab_settings.ts";
 import { differenceIn, fitsOnlySecond } from "../../../../exam/cross/compare_peers.ts";
 import { firstDifferentStep } from "../../../../exam/cross/decide_cross.ts";
 import { placeField } from "../../../../exam/executions/case_sides.ts";
 import { UsageError, warn } from "../../../arguments/usage.ts";
 import type { ExpectedOutput } from "../../../lab_folder/expected_dumps.ts";
-import { checkRecordedDump } from "../../../lab_folder/folder_report.ts";
+import { checkCustomDump } from "../../../lab_folder/folder_report.ts";
 import {
   type CustomLabContext,
   dumpOptionsIn,
@@ -31,7 +31,7 @@ import {
 import { type CrossLab, dumpFileOf, type ProgramOutput, saveDumpsCommand } from "./cross_lab.ts";
 
 /**
- * Adapts a recorded lab to --cross. Recorded dumps are optional, and only used to report which
+ * Adapts a custom lab to --cross. Recorded dumps are optional, and only used to report which
  * programs match them. Only a hash in cases.tsv affects the verdict.
  */
 export function folderCrossLab(context: CustomLabContext): CrossLab<FolderCase> {
@@ -44,7 +44,7 @@ export function folderCrossLab(context: CustomLabContext): CrossLab<FolderCase> 
     unusedEntries: lab.unusedEntries,
     commentRows: lab.commentRows,
     missingInputs: lab.missingInputs,
-    versions: recordedVersions(lab),
+    versions: customLabVersions(lab),
     stepName: "step",
     hasSpecifiedDigests: false,
     caseOf: ({ customCase }) => customCase,
@@ -81,7 +81,7 @@ export function folderCrossLab(context: CustomLabContext): CrossLab<FolderCase> 
         expected_dump: null,
         page: null,
       };
-      const report = await checkRecorded(
+      const report = await checkCustomOutput(
         lab,
         customCase,
         side,
@@ -106,7 +106,7 @@ export function folderCrossLab(context: CustomLabContext): CrossLab<FolderCase> 
         }
         if (output.sha256 === dump.sha256) return true;
         if (await isQuickMatch(lab, customCase, dump, dumpOf(output), settings)) return true;
-        const report = await checkRecordedDump(
+        const report = await checkCustomDump(
           context,
           output.program,
           customCase,

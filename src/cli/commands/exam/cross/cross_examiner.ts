@@ -279,7 +279,7 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
     programs = this.programs,
   ): Promise<Case> {
     const { lab } = this;
-    const recorded = lab.caseOf(testCase);
+    const customCase = lab.caseOf(testCase);
     const peers = programs.map(
       ({ name, program, tally }, i): ProgramRun => ({
         ...(runs[i] as Collected),
@@ -290,15 +290,15 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
     );
     const { result, hasOtherDigests } = await decideCross(peers, {
       name: testCase.name,
-      flags: recorded.input ? undefined : recorded.flags,
-      must_reject: recorded.isRejected,
+      flags: customCase.input ? undefined : customCase.flags,
+      must_reject: customCase.isRejected,
       stepName: lab.stepName,
       hasSpecifiedDigests: lab.hasSpecifiedDigests,
       needsFields: this.needsFields,
       compare: (a, b) => lab.compare(testCase, a, b),
       baselineOf: (outputs) => lab.baselineOf(testCase, outputs),
       commandOf: ({ program, verdict }) => lab.commandOf(program, testCase, verdict),
-      digestsCommandOf: ({ program }) => program.digestsCommand(recorded),
+      digestsCommandOf: ({ program }) => program.digestsCommand(customCase),
     });
     if (hasOtherDigests) this.withOtherDigests.add(testCase);
     const checked = (await this.checkInvariants?.(testCase, result, peers)) ?? result;

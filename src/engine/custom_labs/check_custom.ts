@@ -34,7 +34,7 @@ export function notesOnUnknownByte({ printsHash }: CustomLab): string[] {
   return printsHash ? [BYTE_UNKNOWN, mode] : [BYTE_UNKNOWN];
 }
 
-export function recordedVersions({ sha256 }: CustomLab): Versions {
+export function customLabVersions({ sha256 }: CustomLab): Versions {
   return { engine: ENGINE_VERSION, specification: "layout", suite_sha256: sha256 };
 }
 
@@ -54,7 +54,7 @@ const PRINTED_HASH: Damage = {
 };
 
 /** Compares a program's dump with the expected dump. `reproduce` has the rerun commands. */
-export async function checkRecorded(
+export async function checkCustomOutput(
   lab: CustomLab,
   testCase: CustomCase,
   expected: ReferenceDump & { readonly name?: string },
@@ -71,13 +71,7 @@ export async function checkRecorded(
         ? printedHashOf(testCase, dump)
         : null;
   if (expected.isHash || printed !== null)
-    return checkRecordedHash(
-      lab,
-      testCase,
-      expected,
-      printed ?? (await sha256Hex(dump)),
-      reproduce,
-    );
+    return checkCustomHash(lab, testCase, expected, printed ?? (await sha256Hex(dump)), reproduce);
   const { layout, layout_sha256 } = lab;
   const compare = (dumps: TwoFiles) =>
     compareLabDumps(dumps, layout, settingsForCase(settings, testCase), runContext);
@@ -112,7 +106,7 @@ export async function checkRecorded(
     scenario: testCase.name,
     after: expected.after ?? null,
     provenance: expected.provenance,
-    versions: recordedVersions(lab),
+    versions: customLabVersions(lab),
     reproduce,
   };
 }
@@ -126,7 +120,7 @@ function settingsForCase(settings: CompareSettings, { expected }: CustomCase): C
 const MAX_QUICK_BYTES = 16 * 1024;
 
 /**
- * Whether a dump can be seen to match without building a report. If not, {@link checkRecorded}
+ * Whether a dump can be seen to match without building a report. If not, {@link checkCustomOutput}
  * decides.
  */
 export async function isQuickMatch(
@@ -204,7 +198,7 @@ export async function compareLabDumps(
  * Compares a hash with the expected hash. Throws a Problem if they differ and the lab ignores some
  * fields, because the verdict then needs the dump.
  */
-export function checkRecordedHash(
+export function checkCustomHash(
   lab: CustomLab,
   testCase: CustomCase,
   expected: ExpectedHash,
@@ -222,7 +216,7 @@ export function checkRecordedHash(
     parameters: {},
     after: expected.after ?? null,
     provenance: expected.provenance,
-    versions: recordedVersions(lab),
+    versions: customLabVersions(lab),
   };
   const expectedDump = { sha256: expected.sha256, size_bytes: expectedDumpSize(expected) };
   return {

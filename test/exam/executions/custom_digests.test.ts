@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { readDigests } from "../../../src/custom_labs/golden/digest_list.ts";
-import { recordedDigestsReport } from "../../../src/engine/custom_labs/recorded_digests.ts";
+import { customDigestsReport } from "../../../src/engine/custom_labs/custom_digests.ts";
 
 const EXPECTED = { first: 0, words: [..."abcd"] };
 
@@ -24,7 +24,7 @@ test.each([
   (first, words, range, verdict) => {
     const actual = { first, words: [...words] };
     const whole = { from: 0, until: 4, stride: 1, ...range };
-    expect(recordedDigestsReport({}, {}, EXPECTED, actual, whole, {}).verdict).toBe(verdict);
+    expect(customDigestsReport({}, {}, EXPECTED, actual, whole, {}).verdict).toBe(verdict);
   },
 );
 

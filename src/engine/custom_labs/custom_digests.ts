@@ -4,13 +4,13 @@ import type { DigestList } from "../../labs/any_lab.ts";
 import type { StepRange } from "../../labs/digests/digests.ts";
 import { SCHEMA_VERSION } from "../../labs/version.ts";
 import type { DigestsReport } from "../../report/runs/digests_report.ts";
-import { recordedVersions } from "./check_recorded.ts";
+import { customLabVersions } from "./check_custom.ts";
 
 /**
  * Compares submitted digests, which are `stride` steps apart, with a range of the recorded ones. A
  * digest may be any word.
  */
-export function recordedDigestsReport(
+export function customDigestsReport(
   lab: CustomLab,
   { name }: CustomCase,
   expected: DigestList,
@@ -65,7 +65,7 @@ export function recordedDigestsReport(
           },
     account: null,
     diagnosis: null,
-    versions: recordedVersions(lab),
+    versions: customLabVersions(lab),
     reproduce,
   };
 }
