@@ -266,7 +266,7 @@ class CaseReader {
     const { posted } = this.context;
     if (mayHoldSecret(this.lab, this.settings)) return quoteSides(this.lab, testCase);
     const request = this.stateRequest(testCase);
-    const isSmall = (size?: number | null) => (size ?? Infinity) <= LIMITS.shown_side_bytes;
+    const isSmall = (size?: number | null) => (size ?? Infinity) <= LIMITS.shown_input_bytes;
     const hasOutput = hasState(outputs) && isSmall(posted.find(request.name)?.output?.size);
     const hasAnswer = isSmall(this.known.get(testCase.name)?.size_bytes);
     return quoteSides(this.lab, testCase, {
@@ -277,7 +277,7 @@ class CaseReader {
 
   private async readExpected(testCase: SuiteCase): Promise<ReferenceDump> {
     const expected = this.smallDumps.get(testCase) ?? (await readGoldenDump(this.lab, testCase));
-    if (expected.dump.length <= LIMITS.shown_side_bytes) this.smallDumps.set(testCase, expected);
+    if (expected.dump.length <= LIMITS.shown_input_bytes) this.smallDumps.set(testCase, expected);
     return expected;
   }
 

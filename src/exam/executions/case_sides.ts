@@ -31,7 +31,7 @@ export async function quoteSides(
   for (const [side, read] of Object.entries({ input: readInput, ...others })) {
     const bytes = await read().catch(() => null);
     if (bytes === null || !isText(bytes)) continue;
-    if (bytes.length <= LIMITS.shown_side_bytes) fields[side as Side] = losslessText(bytes);
+    if (bytes.length <= LIMITS.shown_input_bytes) fields[side as Side] = losslessText(bytes);
     else fields.beginnings = { ...fields.beginnings, [side]: beginningOf(bytes) };
   }
   return fields;
@@ -39,5 +39,5 @@ export async function quoteSides(
 
 /** With `stream`, the decoder holds back a character that the limit cuts in two. */
 function beginningOf(bytes: Uint8Array): string {
-  return new TextDecoder().decode(bytes.subarray(0, LIMITS.shown_side_bytes), { stream: true });
+  return new TextDecoder().decode(bytes.subarray(0, LIMITS.shown_input_bytes), { stream: true });
 }

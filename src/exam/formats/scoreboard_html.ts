@@ -91,7 +91,7 @@ const MIN_QUOTE_LENGTH = 100;
 function renderCases(
   cases: Scoreboard["failing"],
   names: readonly string[],
-  length: number = LIMITS.shown_side_bytes,
+  length: number = LIMITS.shown_input_bytes,
 ): string {
   const rows = cases.map((shared) => renderCase(shared, names, length)).join("\n");
   if (length > MIN_QUOTE_LENGTH && utf8Length(rows) > LIMITS.page_cases_bytes)
