@@ -96,9 +96,9 @@ test.each<[string, Files, Record<string, string[]>, string]>([
       return summarize(report as Report);
     };
     if (folders === null) return compare(drop.files);
-    const { verdict, rows } = await compareDroppedFolders({ ...settings, folders });
+    const { whole, rows } = await compareDroppedFolders({ ...settings, folders });
     const [{ path, pair }] = rows;
-    if (verdict !== "mismatch") return verdict;
+    if (whole.verdict !== "mismatch") return whole.verdict;
     if (pair === null) return path;
     const bytesOf = (name: string) => ({ name, bytes: readFileSync(join(cwd, name)) });
     return compare([`a/${pair.paths[0]}`, `b/${pair.paths[1]}`].map(bytesOf), pair.selection);
@@ -113,8 +113,8 @@ test("loose files that Compare pairs by a word get no verdict", async () => {
   const names = ["1.bin", "2.bin", "1-rust.bin", "2-rust.bin"];
   const roots = names.map((name) => looseRoot(new File(["x"], name)));
   const { folders } = await readComparedDrop(roots, null);
-  const { verdict, rows } = await compareDroppedFolders({ layouts: [], folders });
-  expect([verdict, rows[0].finding]).toEqual([
+  const { whole, rows } = await compareDroppedFolders({ layouts: [], folders });
+  expect([whole.verdict, rows[0].finding]).toEqual([
     NO_VERDICT,
     "has no partner of the same name, and pairing it with 1.bin is a guess",
   ]);

@@ -91,7 +91,7 @@ test.for([
     expect(report?.reproduce.program).toBe("assay diff 0.bin 1.bin --layout ours/layout.ksy");
 
     const files = named([dump, dump, dump.with(at, 9)]);
-    expect((await groupFiles({ ...OPTIONS, files })).sentences.join()).toContain(field);
+    expect((await groupFiles({ ...OPTIONS, files })).whole.lines.join()).toContain(field);
   },
 );
 
@@ -124,7 +124,7 @@ test("a replaced lab's built-in hashes aren't used to say which of three dumps i
   const files = named([A, A.with(EPOCH_AT, 9), A.with(EPOCH_AT, 9)]);
   const builtIn = await groupFiles({ layouts: [], files });
   const served = await groupFiles({ ...OPTIONS, files });
-  expect(builtIn.sentences.join()).toContain("Assay's specification");
-  expect(served.sentences.join()).not.toContain("Assay's specification");
-  expect(served.sentences.join()).toContain("nodes[0].current_epoch");
+  expect(builtIn.whole.lines.join()).toContain("Assay's specification");
+  expect(served.whole.lines.join()).not.toContain("Assay's specification");
+  expect(served.whole.lines.join()).toContain("nodes[0].current_epoch");
 });

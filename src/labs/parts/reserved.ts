@@ -22,6 +22,7 @@ export const RESERVED_PARAMETERS: ReadonlySet<string> = new Set([
   "fields",
   "of",
   "path",
+  "search",
   // Web UI links, in addition to the above
   "lab",
   "guess",

@@ -224,7 +224,10 @@ const ACTIONS: Record<string, Action> = {
   home: send({ type: "followed", fragment: "#verify" }),
   explore: openTab("explore"),
   verify: openTab("verify"),
-  "select a tick": send({ type: "changed", changes: { tick: 9 }, how: "unsaved" }),
+  // Only Explore has this control.
+  "select a tick": (browser) =>
+    browser.view.page.tab === "explore" &&
+    send({ type: "changed", changes: { tick: 9 }, how: "unsaved" })(browser),
   "explore A": inExplore("push"),
   "cut a link": inExplore("experiment"),
   back: (browser) => browser.go(-1),

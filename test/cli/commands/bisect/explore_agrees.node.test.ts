@@ -18,7 +18,7 @@ testRows(0, ROWS, { integration: 1 })(
   "Explore's first wrong state is the one that bisect prints: %s in %s",
   async (bug: string, scenario: string) => {
     const subject = { lab: "zab", scenario, parameters: {}, after: null };
-    const { divergence } = await compareWithBug({ subject, bug: `${bug}:0`, sha256: null });
+    const { firstWrong } = await compareWithBug({ subject, bug: `${bug}:0`, sha256: null });
     const program = mutantProgram(`zab ${bug}`);
     const { stdout } = await runCli([
       "bisect",
@@ -29,7 +29,7 @@ testRows(0, ROWS, { integration: 1 })(
       program,
     ]);
     expect(stdout).toContain(
-      `the first state that is wrong is the one after tick ${divergence?.firstWrong.state} (`,
+      `the first state that is wrong is the one after tick ${firstWrong.state} (`,
     );
   },
 );
