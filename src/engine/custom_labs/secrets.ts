@@ -8,7 +8,8 @@ import type { Diff, Difference } from "../../trees/difference.ts";
 
 /**
  * People often leave a token or a key out of a comparison, so a value that isn't compared may be a
- * secret. A report then quotes only single values, never anything that could enclose the secret.
+ * secret. A report on a case with an input then hides the objects, lists and lines that may enclose
+ * it. Short fragments remain, such as the text before a syntax error.
  */
 
 /** Whether any value is left uncompared. Ignoring a value's order or spelling hides nothing. */
