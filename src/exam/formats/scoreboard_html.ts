@@ -25,8 +25,8 @@ import { describeExamined } from "./page_parts.ts";
 import { formatPercent, hasPassed, labelOfCase, rowOf, type Scoreboard } from "./scoreboard.ts";
 
 /**
- * Each case is a `<details>`, so its columns are flex items. On a phone they wrap, and each names
- * its program in place of the heading row.
+ * Each case is a `<details>`, so its columns are flex items. On a phone, the columns wrap and the
+ * heading row is hidden, so each result shows its program's name.
  */
 const STYLE = `
 .scores tr>*{vertical-align:middle}.scores td{white-space:nowrap}.scores b{font-size:1.4em}meter{width:min(14em,12vw)}
@@ -100,6 +100,12 @@ function renderCases(
   return `<div class="cases"><div class="heads" aria-hidden="true">${heads}</div>\n${rows}\n</div>`;
 }
 
+/** The cell's mark already says that the case failed, so the kind of trouble is enough. */
+function describeCell(row: CaseRow | null): string {
+  if (row === null) return "not run";
+  return row.trouble !== null && row.isFailing ? row.trouble.kind : describeOutcome(row);
+}
+
 function renderCase(shared: SharedCase<CaseRow>, names: readonly string[], length: number): string {
   const failed = shared.results.filter((row) => row && !hasPassed(row)) as [CaseRow, ...CaseRow[]];
   const quote = (text: string) => `<pre>${escapeHtmlLines(splitSide(shorten(text, length)))}</pre>`;
@@ -112,8 +118,7 @@ function renderCase(shared: SharedCase<CaseRow>, names: readonly string[], lengt
     failed.map((row) => quoteSide(row, side, `<p>${capitalise(side)}</p>`)).find(Boolean) ?? "";
   const cells = shared.results.map((row, i) => {
     const [style, mark] = hasPassed(row) ? ["ok", "✓"] : row ? ["bad", "✗"] : ["faint", ""];
-    const outcome = row === null ? "not run" : describeOutcome(row).replace(/^\w+: /, "");
-    return `<span class="${style}"><i>${names[i]} </i>${mark} ${outcome}</span>`;
+    return `<span class="${style}"><i>${names[i]} </i>${mark} ${describeCell(row)}</span>`;
   });
   const results = shared.results.map((row, i) => {
     if (row === null || hasPassed(row)) return "";
