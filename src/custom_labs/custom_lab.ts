@@ -17,7 +17,7 @@ import { readDigests } from "./golden/digest_list.ts";
 import { MANIFEST, type Manifest, type ManifestCase, readManifest } from "./golden/manifest.ts";
 import { describeConvertedInput, type InputConversion } from "./inputs/converted_input.ts";
 import { type FoundCases, findInputCases } from "./inputs/input_cases.ts";
-import type { PieceTexts } from "./json_suites/suite_pieces.ts";
+import { hasBuiltJson, type PieceTexts } from "./json_suites/suite_pieces.ts";
 import { type CasePatterns, readConfig } from "./lab_config.ts";
 import {
   CONFIG_FILE,
@@ -110,6 +110,10 @@ export async function openCustomLab(
   const layout_sha256 = loaded && (await textSha256(loaded.texts.join("\n")));
   const ignored = [...(loaded === null ? [] : ignoredNames(loaded.layout)), ...ignoredBy(options)];
   if (selected.cases.some(({ otherAnswers }) => otherAnswers)) ignored.push("the choice of answer");
+  if (selected.cases.some(({ lackingFields }) => lackingFields)) ignored.push("optional fields");
+  // Any option already lets the whitespace in JSON differ.
+  if (ignoredBy(options).length === 0 && selected.cases.some(hasBuiltJson))
+    ignored.push("whitespace");
   const wanted =
     declared ?? (labCases.cases.some(({ sha256 }) => sha256) ? { mayPrintHash: true } : {});
   // If any field is ignored, require the dump: fields can't be excluded from a hash.

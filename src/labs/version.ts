@@ -11,6 +11,9 @@ export const ENGINE_VERSION: string = packageJson.version;
  */
 export const SCHEMA_VERSION = 1;
 
+/** The `specification` of a custom lab or a comparison of files. */
+export const NO_SPECIFICATION = "layout";
+
 /** The versions that a response depends on. */
 export interface Versions {
   readonly engine: string;

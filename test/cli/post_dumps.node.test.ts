@@ -20,6 +20,7 @@ import {
 } from "./lab_folder/input_lab.ts";
 import {
   NAIVE,
+  OPTIONAL,
   PLURALS,
   SECTIONS,
   SECTIONS_TOTALS,
@@ -118,6 +119,7 @@ beforeAll(async () => {
       partial,
       writeLab(...SEVERAL_ANSWERS, "split"),
       writeLab(...SECTIONS, "sections"),
+      writeLab(...OPTIONAL, "optional"),
       plurals,
       writeLab(...secretLab("ignore: [token]"), "secret"),
     ]),
@@ -306,6 +308,13 @@ test("a lab with sections has the same totals in the job and over --endpoint", {
     const response = await fetch(`${oracle.url}/v1/lab-files?lab=sections&path=${path}`);
     expect(response.status).toBe(404);
   }
+});
+
+test("a served lab allows whitespace and optional fields in a built answer", async () => {
+  const PROGRAM = script(folder, "optional.sh", `printf '{ "n": 1, "ext": "a b" }'`);
+  expect(await job({ LAB: "optional", PROGRAM })).toMatchObject({ code: 0, stdout: totals(2) });
+  const exam = ["exam", "--program", PROGRAM, "--lab=optional", "--endpoint", oracle.url];
+  expect(await runCli(exam)).toMatchObject({ code: 0, stdout: totals(2) });
 });
 
 test("a served lab shows its failing cases as a local one does", async () => {

@@ -1,42 +1,62 @@
 import { EVENT_ID, type Event, parseEvents, YAMLException } from "js-yaml";
-import { refuse } from "./layout_error.ts";
 import { explainYamlError, MAX_YAML_DEPTH } from "./yaml_errors.ts";
 
-/** The YAML parser's output. The events' offsets refer to `text`. */
+/** The YAML parser's output. The events' offsets refer to `text`, which has the original lines. */
 export interface YamlEvents {
   readonly text: string;
   readonly events: readonly Event[];
 }
 
-/**
- * Replaces characters that trip the parser, without changing offsets. It rejects control
- * characters, which a description in another code page may contain, and mistakes tabs inside `{ }`
- * for indentation.
- */
-function sanitize(text: string): string {
-  return text
-    .replace(/[^\P{Cc}\t\n\r]|[\ud800-\udfff\ufffe\uffff]/gu, "_")
-    .replace(/[^\t\n ].*/g, (line) => line.replaceAll("\t", " "));
-}
-
-/** Parses a file. Throws a LayoutError that says in plain words what is wrong. */
-export function yamlEvents(file: string, text: string, isIndented = false): YamlEvents {
-  let events: Event[];
+/** Parses any number of documents. For an error, calls `refuse` with its cause in plain words. */
+export function parseYaml(
+  text: string,
+  refuse: (line: number, message: string) => never,
+): YamlEvents {
   try {
-    events = parseEvents(sanitize(text), { maxDepth: 2 * MAX_YAML_DEPTH });
+    return parseWithAlignedBrackets(text);
   } catch (error) {
     if (!(error instanceof YAMLException)) throw error;
-    const offset = error.mark?.position ?? 0;
-    // Retry with closing brackets indented. People align them with their key, which YAML forbids.
-    if (!isIndented && /[\]}]/.test(text.charAt(offset))) {
-      return yamlEvents(file, text.replace(/^(?= *[\]}])/gm, " "), true);
-    }
-    const { at, words } = explainYamlError(error.reason, text, offset);
-    refuse({ file, line: text.slice(0, at).split("\n").length }, `invalid YAML: ${words}`);
+    const { buffer = text, position = 0 } = error.mark ?? {};
+    const { at, words } = explainYamlError(error.reason, buffer, position);
+    return refuse(buffer.slice(0, at).split("\n").length, `invalid YAML: ${words}`);
   }
-  if (events.findLastIndex(({ type }) => type === EVENT_ID.DOCUMENT) > 0) {
-    const line = text.split("\n").findLastIndex((lineText) => /^(---|\.\.\.)/.test(lineText)) + 1;
-    refuse({ file, line }, "a second document begins here; use one file per layout");
+}
+
+/**
+ * Matches before a `]` or `}` that starts a line. The first line of a block scalar is excluded,
+ * because it sets the indentation of the rest.
+ */
+const CLOSING_BRACKET = /(?=[\]}])(?<=\n *)(?<!\s[|>][-+]?(?:[ \t]+#.*|[ \t]*)\r?\n\s*)/g;
+
+/** Also accepts a closing bracket in its key's column. People put it there, but YAML forbids it. */
+function parseWithAlignedBrackets(text: string): YamlEvents {
+  try {
+    return parseExactly(text);
+  } catch (error) {
+    const offset = error instanceof YAMLException ? error.mark?.position : undefined;
+    if (offset === undefined || !/[\]}]/.test(text.charAt(offset))) throw error;
   }
-  return { text, events };
+  // Only the parser knows which brackets are inside scalars. So indent all, and then spare those.
+  const indented = parseExactly(text.replace(CLOSING_BRACKET, " "));
+  const isInScalar = new Uint8Array(indented.text.length);
+  for (const event of indented.events)
+    if (event.type === EVENT_ID.SCALAR) isInScalar.fill(1, event.valueStart, event.valueEnd);
+  let added = 0;
+  const spared = text.replace(CLOSING_BRACKET, (_, at) => (isInScalar[at + added++] ? "" : " "));
+  return spared === indented.text ? indented : parseExactly(spared);
+}
+
+function parseExactly(text: string): YamlEvents {
+  return { text, events: parseEvents(sanitize(text), { maxDepth: 2 * MAX_YAML_DEPTH }) };
+}
+
+/**
+ * Replaces characters that trip the parser. Offsets don't change, so scalars are still read from the
+ * original. The parser rejects control characters, which a description in another code page may
+ * contain, and mistakes tabs inside `{ }` for indentation.
+ */
+function sanitize(text: string): string {
+  const printable = text.replace(/[^\P{Cc}\t\n\r]|[\ud800-\udfff\ufffe\uffff]/gu, "_");
+  if (!text.includes("\t")) return printable;
+  return printable.replace(/[^\t\n ].*/g, (line) => line.replaceAll("\t", " "));
 }

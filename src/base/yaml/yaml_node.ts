@@ -10,7 +10,7 @@ import {
 } from "js-yaml";
 import { refuse, type SourceLocation } from "./layout_error.ts";
 import { MAX_YAML_DEPTH } from "./yaml_errors.ts";
-import { type YamlEvents, yamlEvents } from "./yaml_events.ts";
+import { parseYaml, type YamlEvents } from "./yaml_events.ts";
 
 /** How many nodes a file may have once its aliases are expanded. */
 const MAX_NODES = 200_000;
@@ -38,8 +38,14 @@ export interface YamlMap extends SourceLocation {
  */
 export type YamlNode = YamlText | YamlList | YamlMap;
 
+/** Reads a file of one document. Throws a LayoutError. */
 export function readYaml(file: string, text: string): YamlNode {
-  return new Converter(file, yamlEvents(file, text)).node(1, 0);
+  const parsed = parseYaml(text, (line, message) => refuse({ file, line }, message));
+  if (parsed.events.findLastIndex(({ type }) => type === EVENT_ID.DOCUMENT) > 0) {
+    const line = text.split("\n").findLastIndex((lineText) => /^(---|\.\.\.)/.test(lineText)) + 1;
+    refuse({ file, line }, "a second document begins here; use one file per layout");
+  }
+  return new Converter(file, parsed).node(1, 0);
 }
 
 /** A node with an anchor. `count` is the number of nodes in it. */

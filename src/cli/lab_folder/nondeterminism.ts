@@ -2,6 +2,7 @@ import { sha256Hex } from "../../base/sha256.ts";
 import { printedHashOf, withOnlyOutput } from "../../custom_labs/cases/case_output.ts";
 import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
 import { compareDigests } from "../../custom_labs/golden/digest_list.ts";
+import { settingsForCase } from "../../engine/custom_labs/check_custom.ts";
 import { changedBetween } from "../../engine/files/compare_runs.ts";
 import type { Case, Exam } from "../../exam/exam.ts";
 import { describeParallelVariation } from "../../exam/executions/parallel_runs.ts";
@@ -31,8 +32,8 @@ export async function detectNondeterminism(
   const {
     lab,
     expectedDumps: { reference },
-    settings,
   } = context;
+  const settings = settingsForCase(context.settings, testCase);
   const suspects = { "the program": program, ...(reference && { "the reference": reference }) };
   for (const [who, suspect] of Object.entries(suspects)) {
     const dump = await suspect.dump(testCase);
@@ -98,7 +99,8 @@ export function findUninitialisedMemoryOf(
   return findUninitialisedMemory(
     program.dumpCommand(testCase),
     (isPerturbed) => program.executeForDump(testCase, { isPerturbed }),
-    async (a, b) => (await changedBetween(lab.layout, a, b, settings)) === null,
+    async (a, b) =>
+      (await changedBetween(lab.layout, a, b, settingsForCase(settings, testCase))) === null,
   );
 }
 

@@ -28,6 +28,8 @@ export interface CustomCase extends OutputTraits {
   readonly expected?: ListedFile;
   /** Outputs that are just as right as `expected`. */
   readonly otherAnswers?: readonly ListedFile[];
+  /** The `{optional: PATH}` fields that the case lacks, and so doesn't compare. */
+  readonly lackingFields?: readonly string[];
   /** Whether the program must reject the input. Such a case has no dump. */
   readonly isRejected?: boolean;
   /** The exit codes that count as rejecting the input, if the lab specifies them. */

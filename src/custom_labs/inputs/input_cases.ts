@@ -70,10 +70,10 @@ export async function findInputCases(
     };
   }
   // A served lab's file list is already split, and filtered by `skip` and `list`.
-  const { byPath, places, ...others } = await readFileList(files);
+  const { byPath, places, lacking, ...others } = await readFileList(files);
   const describe = (path: string) => byPath.get(path) ?? refuseFileList();
   const cases = patterns.shape
-    ? casesOfPieces(byPath.values(), places)
+    ? casesOfPieces(byPath.values(), places, lacking)
     : casesOf(pairInputs([...byPath.keys()].sort(), patterns), describe);
   if (cases.length === 0) refuseFileList();
   return { cases, ...others, warnings: [] };
@@ -135,6 +135,8 @@ interface FileList {
   readonly files: readonly ListedFile[];
   /** One for each case inside a suite's files. */
   readonly places?: readonly CasePlace[] | undefined;
+  /** Each case's `lackingFields`, if any case has them. */
+  readonly lacking?: readonly (readonly string[])[] | undefined;
   readonly left_out: number;
   readonly unused_entries?: number | undefined;
   readonly comment_rows?: number | undefined;
@@ -142,9 +144,11 @@ interface FileList {
 }
 
 export function fileListText(found: FoundCases): string {
+  const lacking = found.cases.map(({ lackingFields = [] }) => lackingFields);
   const list: FileList = {
     files: filesOfCases(found.cases),
     places: found.pieces && found.cases.map(({ place }) => place as CasePlace),
+    lacking: lacking.some(({ length }) => length > 0) ? lacking : undefined,
     left_out: found.leftOut,
     unused_entries: found.unusedEntries || undefined,
     comment_rows: found.commentRows || undefined,
@@ -168,6 +172,7 @@ async function readFileList(labFiles: LabFiles) {
     return {
       byPath,
       places,
+      lacking: list.lacking ?? [],
       leftOut: Number(left_out),
       unusedEntries: Number(unused_entries ?? 0),
       commentRows: Number(comment_rows ?? 0),

@@ -1,5 +1,5 @@
 import { fitsKey } from "../../trees/selection.ts";
-import type { Condition } from "./case_fields.ts";
+import type { Condition, SuitePath } from "./case_fields.ts";
 import type { SuiteFile } from "./suite_file.ts";
 import type { SuiteSection } from "./suite_shape.ts";
 
@@ -10,14 +10,57 @@ export function isTakenBy({ where }: SuiteSection, file: SuiteFile, node: number
 
 /** Whether `rejected` holds for a case. A bare path must select a field that isn't false or null. */
 export function isRejectedBy({ rejected }: SuiteSection, file: SuiteFile, node: number): boolean {
-  return rejected?.every((condition) => holds(file, node, condition, false)) ?? false;
+  return rejected?.every((condition) => holds(file, node, condition)) ?? false;
 }
 
-function holds(file: SuiteFile, node: number, condition: Condition, acceptsFalse: boolean) {
-  const { value, isNegated } = condition;
+export function holds(file: SuiteFile, node: number, condition: Condition, acceptsFalse = false) {
+  const { value, ignoresCase, isNegated } = condition;
+  const fold = (text: string) => (ignoresCase ? text.toLowerCase() : text);
   const isMatch = file.select(node, condition).some((at) => {
-    if (value !== undefined) return fitsKey(file.json(at), { key: "", value });
+    if (value !== undefined) return fitsKey(fold(file.json(at)), { key: "", value: fold(value) });
     return acceptsFalse || at === node || !/^(false|null)$/.test(file.json(at));
   });
   return isMatch !== isNegated;
+}
+
+/** The JSON values with which a suite may mean "no error". */
+const EMPTY_MARK =
+  /^(\[\]|\{\}|false|null|-?0(\.0+)?|" *(0|n|no|off|false|none|nil|null|ok)? *")$/i;
+
+/**
+ * Describes an invalid case that may be meant as a valid one: it has an answer, and only bare paths
+ * with empty values mark it. Returns undefined for any other invalid case.
+ */
+export function describeEmptyMark(
+  { rejected = [], expected }: SuiteSection,
+  file: SuiteFile,
+  node: number,
+): string | undefined {
+  const marking = rejected.filter(({ isNegated }) => !isNegated);
+  const isEmpty = (condition: Condition) =>
+    condition.value === undefined &&
+    file.select(node, condition).every((at) => at !== node && EMPTY_MARK.test(file.json(at)));
+  const [first] = marking;
+  if (first === undefined || !marking.every(isEmpty)) return undefined;
+  if (!expected?.fields.some((field) => file.select(node, field).length > 0)) return undefined;
+
+  const mark = file.json(file.select(node, first)[0] as number);
+  const used = first.paths.find(({ steps }) => file.followPath(node, steps).length > 0);
+  const paths = first.paths.map((path) => (path === used ? { text: `${path.text}[]` } : path));
+  const ifValid = /^[[{]/.test(mark)
+    ? rejected.map((condition) => (condition === first ? { ...first, paths } : condition))
+    : [...rejected, { ...first, value: mark, isNegated: true }];
+  const ifInvalid = [...rejected.map(formatCondition), "."];
+  return `this case has an answer, but rejected marks it because ${used?.text} is ${mark}. If it is valid, write rejected: [${ifValid.map(formatCondition).join(", ")}]. Otherwise write rejected: [${ifInvalid.join(", ")}]`;
+}
+
+/** Spells a condition for a list in `lab.yaml`. */
+function formatCondition({ paths, value, isNegated }: WrittenCondition): string {
+  const test = paths.map(({ text }) => text).join(" | ") + (value === undefined ? "" : `=${value}`);
+  const quoted = /^[\w.-]+$/.test(test) ? test : `'${test.replaceAll("'", "''")}'`;
+  return isNegated ? `{not: ${quoted}}` : quoted;
+}
+
+interface WrittenCondition extends Pick<Condition, "value" | "isNegated"> {
+  readonly paths: readonly Pick<SuitePath, "text">[];
 }

@@ -7,6 +7,8 @@ import { type Path, readPath } from "../../trees/path.ts";
 export interface SuitePath {
   /** Empty for `.`, the thing itself. */
   readonly steps: Path;
+  /** As `lab.yaml` spells it. */
+  readonly text: string;
   /** Cites the path in a message: `input path "doc"`. */
   readonly label: string;
   /** Its line in `lab.yaml`. */
@@ -21,11 +23,15 @@ export interface CaseField {
   readonly paths: readonly SuitePath[];
   /** Set for `{name: section}` and `{name: group}`, which have no paths, and for `{read: PATH}`. */
   readonly source: "section" | "group" | "file" | undefined;
+  /** Set for `{optional: PATH}`: a case that lacks the field doesn't compare it. */
+  readonly isOptional?: true;
 }
 
 /** `PATH` or `PATH=VALUE`, possibly inside `{not: …}`. */
 export interface Condition extends CaseField {
   readonly value: string | undefined;
+  /** Whether `value` is a table's `true` or `false`, which spreadsheets save in capitals. */
+  readonly ignoresCase: boolean;
   readonly isNegated: boolean;
 }
 
@@ -51,16 +57,26 @@ export function readContent(
   // `expected: []` only demands that the program accept the input.
   const items = isList && key === "expected" ? node.items : readItems(node, key);
   const fields = items.map((item) => readContentField(item, key, title));
-  for (const field of fields.filter(({ source }) => source !== undefined)) {
+  for (const field of fields.filter(({ source, isOptional }) => source || isOptional)) {
     if (fields.some((other) => other !== field && other.name === field.name))
       refuse(node, `${key} has two fields named ${field.key}; remove one`);
   }
   const isLine = isList && fields.length > 0 && separator !== undefined;
+  if (fields.some(({ isOptional }) => isOptional) && (key !== "expected" || !isList || isLine)) {
+    refuse(
+      node,
+      isLine
+        ? "a table's cells can't be optional; use sections and where"
+        : "only a list in expected takes {optional: PATH}, as in expected: [a, {optional: b}]",
+    );
+  }
   return { fields, isText: !isList || isLine, separator: isLine ? separator : undefined };
 }
 
 function readContentField(node: YamlNode, key: string, title: string): CaseField {
   if (node.kind !== "map") return readCaseField(node, key);
+  const optional = onlyEntryOf(node, "optional");
+  if (optional !== undefined) return { ...readCaseField(optional, key), isOptional: true };
   const path = onlyEntryOf(node, "read");
   if (path !== undefined) {
     const { name, paths } = readCaseField(path, key);
@@ -70,11 +86,12 @@ function readContentField(node: YamlNode, key: string, title: string): CaseField
   const name = word && readYamlString(word, "name");
   if (name === "section" && title === "") refuse(node, "{name: section} needs sections");
   if (name === "section" || name === "group") return buildField(name, [], name);
-  return refuse(node, `${key} takes paths, {name: section}, {name: group} and {read: PATH}`);
+  const more = key === "expected" ? "{optional: PATH}, " : "";
+  return refuse(node, `${key} takes paths, ${more}{name: section}, {name: group} and {read: PATH}`);
 }
 
 /** Parses one condition, or a list of conditions that must all hold. */
-export function readConditions(node: YamlNode, key: string): Condition[] {
+export function readConditions(node: YamlNode, key: string, isTable: boolean): Condition[] {
   return readItems(node, key).map((item) => {
     const negated = onlyEntryOf(item, "not");
     const test = negated ?? item;
@@ -84,7 +101,9 @@ export function readConditions(node: YamlNode, key: string): Condition[] {
     const [, text = whole, value] = /^(.+?)=\s*([^\]]+)$/.exec(whole) ?? [];
     if (value === undefined && whole.endsWith("="))
       refuse(test, `${key} has no value after =; for an empty string, write '${whole}""'`);
-    return { ...readCaseField(test, key, text), value, isNegated: negated !== undefined };
+    const ignoresCase = isTable && /^"?(true|false)"?$/i.test(value ?? "");
+    const isNegated = negated !== undefined;
+    return { ...readCaseField(test, key, text), value, ignoresCase, isNegated };
   });
 }
 
@@ -132,5 +151,5 @@ function parsePath(node: YamlNode, key: string, text: string): SuitePath {
   const label = `${key} path ${JSON.stringify(text)}`;
   const steps = text === "." ? [] : readPath(text);
   if (steps === null) refuse(node, `invalid ${label}; write it like tests[].input`);
-  return { steps, label, line: node.line };
+  return { steps, text, label, line: node.line };
 }

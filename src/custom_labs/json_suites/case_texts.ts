@@ -70,12 +70,17 @@ export function buildCaseTexts(
       const json = values[i] ?? (values[0] as string);
       if (isText && !isUnicodeString(json))
         report(`${name} isn't a Unicode string; for JSON, put its path in a list`);
-      const part = isText ? decodeString(json) : `${key}:${json}`;
+      const plain = isText ? decodeString(json) : `${key}:${json}`;
+      const part = separator === "," && fields.length > 1 ? formatCsvCell(plain) : plain;
       text = text === undefined ? part : `${text}${separator ?? ","}${part}`;
     }
     texts[i] = isText ? `${text}${separator === undefined ? "" : "\n"}` : `{${text}}\n`;
   }
   return { texts, issue };
+}
+
+function formatCsvCell(text: string): string {
+  return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }
 
 function isUnicodeString(json: string): boolean {

@@ -63,8 +63,14 @@ export class FileLedger {
   /** Counts what is left. Throws a LabFileError for a file or group without cases. */
   close(): void {
     const { file, sections } = this;
-    const { root } = file.tree;
-    this.visit(root);
+    const { roots } = file;
+    for (const [i, root] of roots.entries()) {
+      if (roots.length === 1) this.visit(root);
+      else {
+        this.addGap(root, "no case in this document; check cases");
+        this.visit(root, subfolderOf(fileFolderOf(file.path), `${i}`));
+      }
+    }
     if (this.isInUse || this.isSkipped(fileFolderOf(file.path))) return;
     const [first] = sections[0]?.cases.paths ?? [];
     const issue =
@@ -73,10 +79,10 @@ export class FileLedger {
         : sections.length > 1
           ? "no section finds a case in this file"
           : `the ${first?.label} selects no ${first?.steps.length ? "objects or arrays" : "object"}`;
-    file.refuse(root, `${issue}; check it, or add ${file.path} to skip`);
+    file.refuse(roots[0] ?? 0, `${issue}; check it, or add ${file.path} to skip`);
   }
 
-  /** `alias` names a group that has no name by its index, so that `skip` can single it out. */
+  /** `alias` names a group or document that has no name by its index, so that `skip` can single it out. */
   private visit(node: number, alias?: string): void {
     if (this.has(node, TAKEN | INHERITED)) return;
     const { file } = this;

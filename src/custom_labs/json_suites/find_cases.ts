@@ -28,9 +28,10 @@ interface InheritedValues {
 
 type Visitor = (entry: SuiteEntry) => void;
 
-/** Follows a section's `cases` through one file, and tells the ledger what it passes. */
+/** Follows a section's `cases` from one root, and tells the ledger what it passes. */
 export class CaseFinder {
   private readonly file: SuiteFile;
+  private readonly root: number;
   private readonly section: SuiteSection;
   private readonly ledger: FileLedger;
   private readonly usage: PathUsage;
@@ -38,8 +39,15 @@ export class CaseFinder {
   /** Scalars among the cases are comments, unless the input is the case itself. */
   private readonly takesScalars: boolean;
 
-  constructor(file: SuiteFile, section: SuiteSection, ledger: FileLedger, usage: PathUsage) {
+  constructor(
+    file: SuiteFile,
+    root: number,
+    section: SuiteSection,
+    ledger: FileLedger,
+    usage: PathUsage,
+  ) {
     this.file = file;
+    this.root = root;
     this.section = section;
     this.ledger = ledger;
     this.usage = usage;
@@ -51,15 +59,14 @@ export class CaseFinder {
 
   /** Calls `onCase` for each entry that `cases` selects, whether or not `where` holds. */
   findAll(onCase: Visitor): void {
-    const { file, path } = this;
-    const node = file.tree.root;
+    const { file, path, root: node } = this;
     const folder = fileFolderOf(file.path);
     const root = { node, folder, slug: "", title: "", group: undefined, inherited: new Map() };
     if (path.steps.length > 0) this.descend(root, 0, onCase);
     else if (this.fits(path)) onCase({ ...root, ...namesOf(root, this.readName(node, "")) });
   }
 
-  /** Picks the first of `a | b` that selects anything in this file. */
+  /** Picks the first of `a | b` that selects anything from the root. */
   private choosePath(): SuitePath {
     const { paths } = this.section.cases;
     const fitting = paths.filter((path) => this.fits(path));
@@ -75,16 +82,16 @@ export class CaseFinder {
     const reason = `the ${label} selects cases too, but | takes only the first path; use sections to take both`;
     for (let depth = 1; depth <= steps.length; depth++) {
       const rest = steps.slice(depth);
-      for (const node of file.followPath(file.tree.root, steps.slice(0, depth)))
+      for (const node of file.followPath(this.root, steps.slice(0, depth)))
         if (this.leadsToCases(node, rest)) this.ledger.addRival(node, reason);
     }
   }
 
   /** Only an object can be a whole file's case, so that `. | []` also reads arrays. */
   private fits({ steps }: SuitePath): boolean {
-    const { tree } = this.file;
-    if (steps.length === 0) return tree.shape(tree.root) === "record";
-    return this.file.followPath(tree.root, steps).length > 0;
+    const { file, root } = this;
+    if (steps.length === 0) return file.tree.shape(root) === "record";
+    return file.followPath(root, steps).length > 0;
   }
 
   /** Follows the path's step `depth`, and then the rest. */

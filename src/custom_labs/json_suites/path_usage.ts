@@ -1,5 +1,6 @@
 import { CONFIG_FILE, LabFileError } from "../lab_files.ts";
 import type { CaseField, SuitePath } from "./case_fields.ts";
+import { RejectionValues } from "./rejection_values.ts";
 import type { SuiteFile } from "./suite_file.ts";
 import type { SuiteSection, SuiteShape } from "./suite_shape.ts";
 
@@ -39,6 +40,7 @@ export class PathUsage {
   private readonly fieldPaths: IdlePaths;
   /** The `expected` paths that only invalid cases have. */
   private readonly unreadPaths: IdlePaths;
+  private readonly rejectionValues = new RejectionValues();
 
   constructor(shape: SuiteShape) {
     this.emptySections = new Set(shape);
@@ -60,6 +62,7 @@ export class PathUsage {
     this.fieldPaths.tryOn(file, section, node);
     if (use !== "invalid") this.unreadPaths.tryOn(file, section, node);
     if (use !== "untaken") this.emptySections.delete(section);
+    this.rejectionValues.noteCase(file, section, node, use !== "untaken");
   }
 
   /** Throws a LabFileError for the first path or section without an effect. */
@@ -77,9 +80,10 @@ export class PathUsage {
     if (unread) {
       refuse(
         unread.line,
-        `the ${unread.label} is never used, because rejected marks every case that has it. If valid cases have an empty error, write rejected: {not: 'PATH=""'}`,
+        `the ${unread.label} is never used, because rejected marks every case that has it. Write rejected: {not: PATH=VALUE}, with the value that valid cases have`,
       );
     }
+    this.rejectionValues.requireAllFound();
   }
 }
 

@@ -9,7 +9,7 @@ import {
   LabFileError,
   type LabFiles,
 } from "../lab_files.ts";
-import { isRejectedBy, isTakenBy } from "./case_conditions.ts";
+import { describeEmptyMark, isRejectedBy, isTakenBy } from "./case_conditions.ts";
 import type { CaseContent } from "./case_fields.ts";
 import { CaseNamer } from "./case_names.ts";
 import { buildCaseTexts, type CaseTexts, type TextSources } from "./case_texts.ts";
@@ -85,12 +85,14 @@ class SuiteSplitter {
     for (const section of sections) {
       const namer = this.namers.get(section) as CaseNamer;
       const pass = { file, title: section.title, section, namer, isSkipped };
-      new CaseFinder(file, section, ledger, this.usage).findAll((entry) => {
+      const onCase = (entry: SuiteEntry) => {
         const isTaken = isTakenBy(section, file, entry.node);
         ledger.addCase(entry.node, isTaken);
         const use = isTaken ? this.addCase(pass, entry) : "untaken";
         this.usage.noteCase(file, section, entry.node, use);
-      });
+      };
+      for (const root of file.roots)
+        new CaseFinder(file, root, section, ledger, this.usage).findAll(onCase);
     }
     ledger.close();
     this.counts.leftOut += ledger.untaken;
@@ -112,6 +114,8 @@ class SuiteSplitter {
       this.counts.leftOut++;
       return "skipped";
     }
+    const doubt = isRejected && describeEmptyMark(section, file, entry.node);
+    if (doubt) refuseCase(file, entry.node, name, doubt);
     const inputs = this.completeTexts(pass, input, entry, name, unread);
     if (inputs.length !== 1) {
       const issue = inputs.length === 0 ? "no input" : "several inputs";
@@ -139,7 +143,10 @@ class SuiteSplitter {
     }
     const line = file.lineOf(entry.node);
     const place = { path: file.path, line, title: entry.title, section: section.title };
-    if (this.cases.push(caseOfPieces(name, pieces, place)) > LIMITS.suite_cases)
+    const lacking = (expected?.fields ?? [])
+      .filter((field) => field.isOptional && file.select(entry.node, field).length === 0)
+      .map((field) => field.name);
+    if (this.cases.push(caseOfPieces(name, pieces, place, lacking)) > LIMITS.suite_cases)
       file.refuse(entry.node, `the suite has more than ${LIMITS.suite_cases} cases; split it up`);
     return isRejected ? "invalid" : "valid";
   }
@@ -180,12 +187,14 @@ function refuseCase(file: SuiteFile, node: number, name: string, message: string
 function commonReadingOf(path: string, sections: readonly SuiteSection[]) {
   const [first, ...others] = sections as readonly [SuiteSection, ...SuiteSection[]];
   const other = others.find(
-    ({ lines, columns }) => lines !== first.lines || !columns.length !== !first.columns.length,
+    ({ lines, comments, columns }) =>
+      lines !== first.lines ||
+      comments !== first.comments ||
+      !columns.length !== !first.columns.length,
   );
-  if (other === undefined)
-    return { lines: first.lines, columns: sections.flatMap(({ columns }) => columns) };
-  const what =
-    other.lines === first.lines ? "select columns by name or by index" : "have the same lines";
+  if (other === undefined) return { ...first, columns: sections.flatMap(({ columns }) => columns) };
+  const key = (["lines", "comments"] as const).find((name) => other[name] !== first[name]);
+  const what = key ? `have the same ${key}` : "select columns by name or by index";
   throw new LabFileError(
     `${CONFIG_FILE}:${other.line}: sections ${first.title} and ${other.title} read ${path}, so both must ${what}`,
   );

@@ -18,6 +18,8 @@ const NO_NODES: readonly number[] = [];
 export class SuiteFile {
   readonly path: string;
   readonly tree: JsonTree;
+  /** Where `cases` starts: the file's value, or each YAML document that isn't empty. */
+  readonly roots: readonly number[];
   private readonly format: SuiteJson["format"];
   /** The text, if it is ASCII. A node is then an index into it, which saves decoding. */
   private readonly ascii: string | null;
@@ -31,6 +33,9 @@ export class SuiteFile {
     this.tree = new JsonTree(scan, false);
     this.format = format;
     this.ascii = json.length === scan.bytes.length ? json : null;
+    const { root } = this.tree;
+    const isFilled = (node: number) => !this.isScalar(node) || this.json(node) !== "null";
+    this.roots = format === "yaml" ? this.partsOf(root).filter(isFilled) : [root];
   }
 
   /** The nodes that the field's first fitting path selects. */

@@ -18,6 +18,11 @@ export function piecePath(name: string, index: number, { isText }: CaseContent):
   return [name, "/", stem, isText ? ".txt" : ".json"].join("");
 }
 
+/** Whether Assay built the case's answer from a list of paths, and so chose its whitespace. */
+export function hasBuiltJson({ place, expected }: CustomCase): boolean {
+  return place !== undefined && expected?.path.endsWith(".json") === true;
+}
+
 /**
  * The path of a piece that joins all right answers of a case, if it has several. A Worker reads it
  * instead of the answers, because each file costs a subrequest.
@@ -85,19 +90,30 @@ function caseNameOf(path: string): string {
 export function casesOfPieces(
   pieces: Iterable<ListedFile>,
   places: readonly CasePlace[],
+  lacking: readonly (readonly string[])[],
 ): CustomCase[] {
   const byName = Map.groupBy(pieces, ({ path }) => caseNameOf(path));
-  return Array.from(byName, ([name, own], i) => caseOfPieces(name, own, places[i] as CasePlace));
+  return Array.from(byName, ([name, own], i) =>
+    caseOfPieces(name, own, places[i] as CasePlace, lacking[i] ?? []),
+  );
 }
 
 export function caseOfPieces(
   name: string,
   pieces: readonly ListedFile[],
   place: CasePlace,
+  lackingFields: readonly string[],
 ): CustomCase {
   const [input, expected] = pieces as [ListedFile, ListedFile?];
   if (name.endsWith(INVALID_SUFFIX)) return { name, flags: "", input, place, isRejected: true };
   if (expected === undefined) return { name, flags: "", input, place };
-  const testCase = { name, flags: "", input, place, expected };
+  const testCase = {
+    name,
+    flags: "",
+    input,
+    place,
+    expected,
+    ...(lackingFields.length > 0 && { lackingFields }),
+  };
   return pieces.length > 2 ? { ...testCase, otherAnswers: pieces.slice(2) } : testCase;
 }

@@ -1,6 +1,6 @@
 import { didYouMean } from "../../base/text/near_names.ts";
 import { refuse } from "../../base/yaml/layout_error.ts";
-import { readYamlMap, readYamlString, type YamlNode } from "../../base/yaml/yaml_node.ts";
+import { flagOf, readYamlMap, readYamlString, type YamlNode } from "../../base/yaml/yaml_node.ts";
 import type { FilePattern } from "../inputs/file_pattern.ts";
 import {
   type CaseContent,
@@ -20,6 +20,8 @@ export interface SuiteSection {
   readonly line: number;
   readonly files: readonly FilePattern[];
   readonly lines: LineFormat | undefined;
+  /** Whether a table's rows that start with `#` are comments; undefined if the lab doesn't say. */
+  readonly comments: boolean | undefined;
   /** The columns that its paths name. If there are any, a table's first row is a header. */
   readonly columns: readonly string[];
   readonly cases: CaseField;
@@ -38,7 +40,7 @@ const LINE_FORMATS = ["json", "csv", "tsv"] as const;
 export type LineFormat = (typeof LINE_FORMATS)[number];
 
 /** The keys that only suites have. */
-const SUITE_KEYS = ["files", "lines", "cases", "where", "name"];
+const SUITE_KEYS = ["files", "lines", "comments", "cases", "where", "name"];
 export const SECTION_KEYS = [...SUITE_KEYS, "input", "expected", "rejected"];
 
 /** A title is restricted because it appears in file names and URLs. */
@@ -91,17 +93,20 @@ function readSection(
   const lines = optional("lines", readLineFormat);
   const separator = lines === "csv" ? "," : lines === "tsv" ? "\t" : undefined;
   const cases = readCaseField(required("cases"), "cases");
-  const where = optional("where", readConditions) ?? [];
+  const conditions = (node: YamlNode, key: string) =>
+    readConditions(node, key, separator !== undefined);
+  const where = optional("where", conditions) ?? [];
   const name = optional("name", readCaseField);
   const input = readContent(required("input"), "input", title);
   const expected = optional("expected", (node, key) => readContent(node, key, title, separator));
-  const rejected = optional("rejected", readConditions);
+  const rejected = optional("rejected", conditions);
   const fields = [where, name ?? [], input.fields, expected?.fields ?? [], rejected ?? []].flat();
   return {
     title,
     line: place.line,
     files: readFiles(entries),
     lines,
+    comments: optional("comments", (node, key) => flagOf(node, key, true)),
     columns: separator === undefined ? [] : readColumns(place, fields),
     cases,
     where,

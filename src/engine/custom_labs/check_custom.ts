@@ -7,6 +7,7 @@ import { hashInFile } from "../../base/text/sent_instead.ts";
 import { printedHashOf } from "../../custom_labs/cases/case_output.ts";
 import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
 import { type CustomLab, goldenFile, readListedFile } from "../../custom_labs/custom_lab.ts";
+import { hasBuiltJson } from "../../custom_labs/json_suites/suite_pieces.ts";
 import { CONFIG_FILE, type ListedFile } from "../../custom_labs/lab_files.ts";
 import { compareFiles } from "../../files/diff/compare_files.ts";
 import { areSameTexts } from "../../files/diff/compare_formats.ts";
@@ -19,7 +20,7 @@ import {
   ONLY_HASHES,
   type ReferenceDump,
 } from "../../labs/any_lab.ts";
-import { ENGINE_VERSION, type Versions } from "../../labs/version.ts";
+import { ENGINE_VERSION, NO_SPECIFICATION, type Versions } from "../../labs/version.ts";
 import { buildHashFields } from "../../report/common_fields.ts";
 import { type Damage, withRunbookAndDamage } from "../../report/files/custom_lab_report.ts";
 import { reportOfFiles } from "../../report/files/files_report.ts";
@@ -35,7 +36,7 @@ export function notesOnUnknownByte({ printsHash }: CustomLab): string[] {
 }
 
 export function customLabVersions({ sha256 }: CustomLab): Versions {
-  return { engine: ENGINE_VERSION, specification: "layout", suite_sha256: sha256 };
+  return { engine: ENGINE_VERSION, specification: NO_SPECIFICATION, suite_sha256: sha256 };
 }
 
 export interface DumpSource {
@@ -111,9 +112,19 @@ export async function checkCustomOutput(
   };
 }
 
-/** Adds the expected file's name, whose extension may identify the format. */
-function settingsForCase(settings: CompareSettings, { expected }: CustomCase): CompareSettings {
-  return expected ? { ...settings, fileNames: [expected.path, expected.path] } : settings;
+/**
+ * Adds the expected file's name, whose extension may identify the format, and what may differ from
+ * an answer that Assay built.
+ */
+export function settingsForCase(settings: CompareSettings, testCase: CustomCase): CompareSettings {
+  const { expected, lackingFields } = testCase;
+  if (expected === undefined) return settings;
+  return {
+    ...settings,
+    fileNames: [expected.path, expected.path],
+    ignoresWhitespace: hasBuiltJson(testCase),
+    optionalFields: lackingFields,
+  };
 }
 
 /** For larger dumps, a report costs little beside the comparison, which a mismatch would repeat. */

@@ -56,6 +56,7 @@ async function diffInFirstFormat(
   const options = {
     selection: selectionOf(settings),
     masks: ignoredPaths.filter(isMaskName),
+    optionalFields: settings.optionalFields,
     linesBefore: start?.line,
     isNamed: !!settings.as,
     fileNames: settings.fileNames,
@@ -73,9 +74,13 @@ async function diffInFirstFormat(
   const pass = await runInSlices(comparing, runContext);
   const encodingsDiffer = !haveSameEncoding(contents);
   const hasOtherEncoding = encodingsDiffer && !ignoredPaths.includes(TEXT_ENCODING);
-  // Without options, any byte difference is a mismatch, even whitespace in JSON.
-  const isSame = pass.diff.isSame && !options.selection.isEmpty && !hasOtherEncoding;
+  const isSame = pass.diff.isSame && !isExact(settings, options) && !hasOtherEncoding;
   return { options, read, refusals, both, pass, encodingsDiffer, hasOtherEncoding, isSame };
+}
+
+/** Without options, any byte difference is a mismatch, even whitespace in JSON. */
+function isExact({ ignoresWhitespace }: FormatSettings, { selection }: ParseOptions): boolean {
+  return selection.isEmpty && !ignoresWhitespace;
 }
 
 /** Diffs parsed files, after parsing them again if `grouped` adds line masks. */
@@ -152,7 +157,8 @@ export async function compareFormats(
     if (asJson !== null) return asJson;
   }
   // Give no verdict if deep JSON fell back to a text comparison, where the options can't apply.
-  const isUnapplied = !isSame && !selection.isEmpty && refusals.some(({ isTooDeep }) => isTooDeep);
+  const isUnapplied =
+    !isSame && !isExact(settings, options) && refusals.some(({ isTooDeep }) => isTooDeep);
   if (isUnapplied || (pass.diff.isTooDeep && pass.diff.total === 0)) {
     throw new LimitReached(
       `options only apply to values nested at most ${LIMITS.nested_values} deep`,

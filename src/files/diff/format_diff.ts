@@ -29,6 +29,10 @@ export interface FormatSettings {
   /** The paths from `--only`. If empty, everything is compared. */
   readonly only?: readonly string[];
   readonly tolerance?: Tolerance;
+  /** Whether the whitespace between JSON values may differ even without any option. */
+  readonly ignoresWhitespace?: boolean;
+  /** The fields of a JSON object that may differ or be absent, although no option names them. */
+  readonly optionalFields?: readonly string[] | undefined;
   /** The format from `--as`. */
   readonly as?: string | undefined;
   /** A reader built from the user's schema, which replaces the format's default reader. */

@@ -17,6 +17,8 @@ export interface ParseOptions {
   readonly selection: Selection;
   /** The parts of lines to ignore, such as `timestamps`. */
   readonly masks: readonly string[];
+  /** The fields of a JSON object that may differ or be absent. */
+  readonly optionalFields?: readonly string[] | undefined;
   /** For excerpts, the number of lines before them; absent for whole files. */
   readonly linesBefore?: number | undefined;
   /** Whether the user chose this format, which overrides its detection heuristics. */

@@ -51,3 +51,8 @@ export function inPrintedOrder(report: LabReport): Report["files"] {
     differences: [...differences.slice(index, index + 1), ...differences.toSpliced(index, 1)],
   };
 }
+
+/** In JSON, `recorded` also stands for a suite's answer or an `expected` file. */
+export function describeProvenance({ provenance }: Pick<Report, "provenance">): string {
+  return provenance === "recorded" ? "from the lab" : provenance;
+}

@@ -2,7 +2,7 @@ import { hexOffset } from "../../base/hex.ts";
 import type { FilesFindings } from "../../files/diff/files_findings.ts";
 import type { KeyedDifferences } from "../../files/diff/layout/keyed_differences.ts";
 import type { LayoutFindings } from "../../files/diff/layout/layout_findings.ts";
-import { ENGINE_VERSION } from "../../labs/version.ts";
+import { ENGINE_VERSION, NO_SPECIFICATION } from "../../labs/version.ts";
 import { buildPairReport } from "../common_fields.ts";
 import { differencesDocument, divergenceDocument } from "../comparison_document.ts";
 import { hasMoved } from "../diagnosis/shift_messages.ts";
@@ -37,7 +37,7 @@ export function labOfFiles(layout: FileNames["layout"]): Pick<Report, "lab" | "v
   const { name, sha256 } = layout ?? NO_LAYOUT;
   return {
     lab: name,
-    versions: { engine: ENGINE_VERSION, specification: "layout", suite_sha256: sha256 },
+    versions: { engine: ENGINE_VERSION, specification: NO_SPECIFICATION, suite_sha256: sha256 },
   };
 }
 

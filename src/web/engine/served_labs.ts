@@ -17,7 +17,7 @@ import { LabFileError } from "../../custom_labs/lab_files.ts";
 import { caseOfParameters } from "../../diagnose/served/case_parameters.ts";
 import { type LabWithSource, withSource } from "../../diagnose/served/lab_source.ts";
 import { recogniseServed } from "../../diagnose/served/recognise_served.ts";
-import { compareLabDumps } from "../../engine/custom_labs/check_custom.ts";
+import { compareLabDumps, settingsForCase } from "../../engine/custom_labs/check_custom.ts";
 import { checkServed } from "../../engine/custom_labs/check_served.ts";
 import { labSettings } from "../../engine/custom_labs/lab_settings.ts";
 import { describeEmptyFolder, isJoinedFolder, joinFolder } from "../../engine/files/folder_dump.ts";
@@ -153,7 +153,8 @@ export async function compareWithAnswer(report: Report, bytes: Uint8Array) {
     ? await readListedFile(lab.files, answer)
     : (await readGoldenDump(lab, testCase)).dump;
   const name = report.files?.expected ?? "";
-  const settings = { ...(await labSettings(lab)), fileNames: [name, name] as const };
+  const named = { ...(await labSettings(lab)), fileNames: [name, name] as const };
+  const settings = settingsForCase(named, testCase);
   const findings = await compareLabDumps([expected, bytes], lab.layout, settings);
   return { findings, layout: lab.layout, ignored: [...settings.ignoredPaths] };
 }

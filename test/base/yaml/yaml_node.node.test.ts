@@ -15,6 +15,11 @@ test.each([
     "a: [\n  1, # one\n]\nb: {\n  c: 2\n}",
     { a: ["1"], b: { c: "2" } },
   ],
+  [
+    "such a bracket beside a block scalar",
+    "a: [\n  1\n]\nb: |\n  }\n  x\n  ]\n",
+    { a: ["1"], b: "}\nx\n]\n" },
+  ],
   ["tabs between fields", "a:\n  - {b:\t1,\tc: 'x\ty'}", { a: [{ b: "1", c: "x\ty" }] }],
   ["control characters", "a: x\u0081y\nb: '\u001b😀'", { a: "x\u0081y", b: "\u001b😀" }],
   ["empty values", "a:\nb: {c: , 'd':}", { a: "", b: { c: "", d: "" } }],

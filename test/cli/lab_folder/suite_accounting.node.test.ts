@@ -49,7 +49,7 @@ test.each<[string, unknown, Files, string, string]>([
 );
 
 test("if rejected marks every case, the error points to it", async () => {
-  const opened = open('cases: "[]"\nrejected: error', [{ ...ONE, error: "" }]);
+  const opened = open('cases: "[]"\nrejected: error', [{ ...ONE, error: "-" }]);
   await expect(opened).rejects.toThrow('"out" is never used, because rejected marks every case');
   const files = { "s.json": '[{"in": "", "error": ""}]' };
   const recorded = await openLab('files: s.json\ncases: "[]"\ninput: in\nrejected: error', files);

@@ -29,6 +29,40 @@ describe("YAML", () => {
     expect(await read(text)).toEqual([`{"in":${json}}\n`]);
   });
 
+  test("each document is a root, and adds nothing to names", async () => {
+    const config = "files: s.yml\ncases: .\ninput: a";
+    const open = async (text: string, more = "") =>
+      (await openLab(config + more, { "s.yml": text })).cases;
+    const both = await open("---\na: x\n---\n# empty\n---\na: y\n...\n");
+    expect(both.map(({ place }) => place?.line)).toEqual([2, 6]);
+    expect(both[1].name).toBe((await open("a: y"))[0].name);
+    await expect(open("a: x\n---\n[y]")).rejects.toThrow("s.yml:3: no case in this document");
+    expect(await open("a: x\n---\n[y]", "\nskip: s/1/*")).toHaveLength(1);
+  });
+
+  test.each(["\n", "\r\n"])("aligned brackets and tabs change no scalar (%j)", async (end) => {
+    const text = `tests:
+  - in: [
+      {a: "x,\ty",\tb: p\tq}
+    ]
+  - in: |  # first line
+      }
+      ]
+        ],\tz
+  - in: >-
+      a
+      }
+  - in: {
+      c: 'x
+       ]'
+    }`;
+    expect(await read(text.replaceAll("\n", end))).toEqual(
+      [[{ a: "x,\ty", b: "p\tq" }], "}\n]\n  ],\tz\n", "a }", { c: "x ]" }].map(
+        (value) => `${JSON.stringify({ in: value })}\n`,
+      ),
+    );
+  });
+
   test("a YAML file that is valid JSON keeps its spelling", async () => {
     expect(await read('{"tests": [{"in": "\\u00e9"}]}')).toEqual(['{"in":"\\u00e9"}\n']);
   });
@@ -41,7 +75,9 @@ describe("YAML", () => {
     ["- in: &r [*r]", "s.yml:6: unknown anchor *r"],
     ["- <<: 1", "s.yml:6: << needs a map"],
     ["- in: a: b", "s.yml:6: invalid YAML: unexpected second colon"],
-    ["- in: 1\n---\ntests: []", "s.yml:8: a second document"],
+    ["- in: 1\n---\ntests: [*a]", "s.yml:8: unknown anchor *a"],
+    ["- in: 1\n---\nother: [1]", "s.yml:8: no cases under tests here"],
+    ["- in: [\n    1\n  ]\n- in: a: b", "s.yml:9: invalid YAML: unexpected second colon"],
   ])("%j is refused with its line", async (yaml, message) => {
     await expect(read(`a: &a\n  x: 1\n  y: 2\n\ntests:\n${yaml}`)).rejects.toThrow(message);
   });
@@ -105,8 +141,50 @@ describe("a table", () => {
   });
 
   test("has its comments and empty rows counted, without a warning", async () => {
-    const lab = await openLab(`files: s.csv\n${NAMED}`, { "s.csv": "#\na,b\n#fff,1\n1,2\n,\n\n" });
+    const lab = await openLab(`files: s.csv\n${NAMED}`, { "s.csv": "#\na,b\n# fff,1\n1,2\n,\n\n" });
     expect(lab).toMatchObject({ commentRows: 2, unusedEntries: 1, warnings: [] });
+  });
+
+  const firstCells = (lines: string, text: string, more = "") =>
+    inputsOf(`lines: ${lines}\ncases: "[]"\ninput: "[0]"\n${more}`, "s", text);
+
+  test.each([
+    ["csv", "a,1\n#f00,2", 2, ["a", "#f00"]],
+    ["csv", 'a;1\n#f00;"2\n3"', 2, ["a", "#f00"]],
+    ["csv", "#f00,1\n#800,2", 2, ["#f00", "#800"]],
+    ["csv", "a,1\n#,2", 2, ["a", "#"]],
+    ["tsv", "#f00\t1\na\t2", 1, ["#f00", "a"]],
+    ["tsv", "a\t1\n# b\t2", 2, ["a", "# b"]],
+  ])("the %s %j is refused until it sets comments", async (lines, text, line, inputs) => {
+    await expect(firstCells(lines, text)).rejects.toThrow(`s:${line}: this row starts with #`);
+    expect(await firstCells(lines, text, "comments: false")).toEqual(inputs);
+  });
+
+  test.each([
+    ["csv", "#code,size\na,1\n# b,2\n##,3\n#EOF\n#one, two, three", ""],
+    ["csv", "a\n#b", ""],
+    ["tsv", "# a, b\na\t1", ""],
+    ["tsv", "#b\t1\na\t2", "comments: true"],
+  ])("the %s %j has only comments beside its case", async (lines, text, more) => {
+    expect(await firstCells(lines, text, more)).toEqual(["a"]);
+  });
+
+  test.each([
+    ['"a\r\nb",1\n"c\rd",2\n', ["a\r\nb", "c\rd"]],
+    ['"a\r\nb",1\r\n"c\nd",2\r\n', ["a\r\nb", "c\nd"]],
+    ['"a\r\nb",1\r\nc,2', ["a\nb", "c"]],
+  ])("a cell keeps its CR LF unless all lines have one: %j", async (text, inputs) => {
+    expect(await firstCells("csv", text)).toEqual(inputs);
+  });
+
+  test.each([
+    ["csv", "[b, c]", 'a,b,c\nx,"1,2","say ""y"""', '"1,2","say ""y"""\n'],
+    ["csv", "[b, c]", 'a;b;c\nx;"1\n2";"y;z"', '"1\n2",y;z\n'],
+    ["csv", "[b]", 'a,b\nx,"1,2"', "1,2\n"],
+    ["tsv", "[b, c]", 'a\tb\tc\nx\t1,2\t5"', '1,2\t5"\n'],
+  ])("in %s, %s quotes only CSV cells that need it: %j", async (lines, cells, text, line) => {
+    const config = `files: s\nlines: ${lines}\ncases: "[]"\ninput: a\nexpected: ${cells}`;
+    expect(await splitLab(config, { s: text })).toEqual({ "s/#": ["x", line] });
   });
 
   test("has a line of expected cells, in which tolerance applies", async () => {

@@ -79,3 +79,9 @@ export function secretLab(options: string): [config: string, files: Files] {
     { "s.json": JSON.stringify([...tests, { in: "no", bad: true }]) },
   ];
 }
+
+/** A lab whose second case doesn't say what `ext` is. */
+export const OPTIONAL: [config: string, files: Files] = [
+  'files: s.json\ncases: "[]"\nname: name\ninput: name\nexpected: [n, {optional: ext}]',
+  { "s.json": '[{"name": "given", "n": 1, "ext": "a b"}, {"name": "open", "n": 1}]' },
+];

@@ -122,7 +122,7 @@ test.each([
   ["where: {not: [a, b]}", "where takes PATH, PATH=VALUE"],
   ["where: in=", `for an empty string, write 'in=""'`],
   ["expected: {name: section}", "{name: section} needs sections"],
-  ["expected: {name: file}", "expected takes paths, {name: section}"],
+  ["expected: {name: file}", "expected takes paths, {optional: PATH}, {name: section}"],
   ["expected: {name: group}", "s.json:1:2: {name: group} needs a key"],
   ["expected: [{name: group}, group]", 'expected has two fields named "group"'],
   ["sections: {a: {input: [{name: section}, x]}}", "s.json:1:2: no input"],

@@ -16,7 +16,7 @@ export interface SuiteJson extends RowsAsJson {
   readonly scan: JsonScan;
 }
 
-type Reading = Pick<SuiteSection, "lines" | "columns">;
+type Reading = Pick<SuiteSection, "lines" | "columns" | "comments">;
 
 /** Reads a file in any of the formats. Throws a LabFileError if it is invalid. */
 export function readAsJson(path: string, bytes: Uint8Array, reading: Reading): SuiteJson {
@@ -33,9 +33,10 @@ export function readAsJson(path: string, bytes: Uint8Array, reading: Reading): S
   return { ...converted, scan };
 }
 
-function convert(path: string, text: string, { lines, columns }: Reading): Omit<SuiteJson, "scan"> {
+function convert(path: string, text: string, reading: Reading): Omit<SuiteJson, "scan"> {
+  const { lines } = reading;
   if (lines === "json") return { format: "lines", ...jsonLinesAsJson(path, text) };
-  if (lines !== undefined) return { format: "lines", ...tableAsJson(path, text, lines, columns) };
+  if (lines !== undefined) return { format: "lines", ...tableAsJson(path, text, lines, reading) };
   const noRows = { commentRows: 0, emptyRows: 0 };
   try {
     // The scan alone would accept malformed numbers and strings. JSON in a YAML file also goes this

@@ -10,13 +10,15 @@ import {
   TAB,
   unquoted,
 } from "../../../files/formats/lines/rows.ts";
-import { LabFileError } from "../../lab_files.ts";
+import { CONFIG_FILE, LabFileError } from "../../lab_files.ts";
+import type { SuiteSection } from "../suite_shape.ts";
 import { type JsonRow, joinRows, type RowsAsJson } from "./line_json.ts";
 
 const [LINE_FEED, QUOTE, HASH, COMMA] = [0x0a, 0x22, 0x23, 0x2c];
 const DECODER = new TextDecoder("utf-8", { ignoreBOM: true });
 /** The first line with which spreadsheets declare the separator. */
 const SEPARATOR_LINE = /^sep=([,;\t|])(?=\r?\n)/i;
+const COMMENT = /(?<![^\n])#[^\n]*/g;
 
 interface Row<Cell> {
   readonly line: number;
@@ -33,29 +35,41 @@ export function tableAsJson(
   path: string,
   text: string,
   format: "csv" | "tsv",
-  columns: readonly string[],
+  { columns, comments }: Pick<SuiteSection, "columns" | "comments">,
 ): RowsAsJson {
   const refuse: Refuse = (line, message) => {
     throw new LabFileError(`${path}:${line}: ${message}`);
   };
   const bytes = utf8Bytes(text.replace(SEPARATOR_LINE, ""));
-  const { rows, commentRows } = readRows(bytes, detectSyntax(text, format, refuse), refuse);
+  const hasComments = comments !== false;
+  const syntax = detectSyntax(hasComments ? text.replace(COMMENT, "") : text, format, refuse);
+  const { rows, commentRows } = readRows(bytes, syntax, hasComments, refuse);
+  if (comments === undefined) requirePlainComments(commentRows, rows, format, refuse);
   const filled = rows.filter(({ cells }) => cells.some((cell) => cell.length > 0));
   const hasQuoting = format === "csv" || showsQuoting(filled.flatMap(({ cells }) => cells));
+  // If every line ends in CR LF, Git may have converted the file, and with it the cells.
+  const isConverted = !/(?<!\r)\n/.test(text);
+  const decode = (cell: Uint8Array) => {
+    const written = DECODER.decode(cell);
+    if (!hasQuoting || cell[0] !== QUOTE) return written;
+    const inner = written.slice(1, -1).replaceAll('""', '"');
+    return isConverted ? inner.replaceAll("\r\n", "\n") : inner;
+  };
   const decoded = filled.map(({ line, cells }) => {
     if (hasQuoting && cells.some((cell) => cell[0] === QUOTE && !isQuoted(cell)))
       refuse(line, 'a quote must enclose its whole cell; write a quote inside it as ""');
-    return { line, cells: cells.map((cell) => DECODER.decode(hasQuoting ? unquoted(cell) : cell)) };
+    return { line, cells: cells.map(decode) };
   });
   const elements =
     columns.length > 0
       ? writeObjects(decoded, columns, refuse)
       : decoded.map(({ line, cells }) => ({ line, json: JSON.stringify(cells) }));
-  return { json: joinRows(elements), commentRows, emptyRows: rows.length - filled.length };
+  const emptyRows = rows.length - filled.length;
+  return { json: joinRows(elements), commentRows: commentRows.length, emptyRows };
 }
 
 function detectSyntax(text: string, format: "csv" | "tsv", refuse: Refuse): RowSyntax {
-  const data = text.replace(SEPARATOR_LINE, "").replace(/(?<![^\n])#[^\n]*/g, "");
+  const data = text.replace(SEPARATOR_LINE, "");
   const sample = utf8Bytes(data.replace(/(?<![^\n]) *\r?\n/g, ""));
   const { separator, width, fittingSeparators } = dialectOf(sample, `.${format}`);
   const syntax = { separator, lineEnd: LINE_FEED, width };
@@ -75,29 +89,52 @@ function detectSyntax(text: string, format: "csv" | "tsv", refuse: Refuse): RowS
   return edges.length > 2 ? syntax : { ...syntax, separator: COMMA };
 }
 
-/** Reads the rows, except comments and blank lines. The cells keep their quotes. */
-function readRows(bytes: Uint8Array, syntax: RowSyntax, refuse: Refuse) {
+/** Reads the rows that aren't blank, and sets the comments apart. The cells keep their quotes. */
+function readRows(bytes: Uint8Array, syntax: RowSyntax, hasComments: boolean, refuse: Refuse) {
   const rows: Row<Uint8Array>[] = [];
+  const commentRows: Row<Uint8Array>[] = [];
   const edges: number[] = [];
-  let commentRows = 0;
   for (
     let at = 0, end = 0, line = 1;
     at < bytes.length;
     line += countLines(bytes, at, end), at = end
   ) {
-    if (bytes[at] === HASH) {
-      commentRows++;
-      end = bytes.indexOf(LINE_FEED, at) + 1 || bytes.length;
-      continue;
-    }
     end = readRow(bytes, at, syntax, edges);
     const cells = Array.from({ length: edges.length / 2 }, (_, i) =>
       bytes.subarray(edges[2 * i], edges[2 * i + 1]),
     );
+    if (hasComments && bytes[at] === HASH) {
+      commentRows.push({ line, cells });
+      // A comment ends with its line, even inside quotes.
+      end = bytes.indexOf(LINE_FEED, at) + 1 || bytes.length;
+      continue;
+    }
     if (cells.length > MAX_COLUMNS) refuse(line, `a table can have at most ${MAX_COLUMNS} columns`);
     if (cells.length > 1 || DECODER.decode(cells[0]).trim() !== "") rows.push({ line, cells });
   }
   return { rows, commentRows };
+}
+
+/**
+ * Refuses a comment that has as many cells as a row, because it may be a case such as `#f00,255`.
+ * Prose has commas but no tabs, so only CSV has exceptions: a header, and `# ` or `##` at the start.
+ */
+function requirePlainComments(
+  commentRows: readonly Row<Uint8Array>[],
+  rows: readonly Row<Uint8Array>[],
+  format: "csv" | "tsv",
+  refuse: Refuse,
+): void {
+  const widths = new Set(rows.map(({ cells }) => cells.length));
+  for (const [i, { line, cells }] of commentRows.entries()) {
+    if (cells.length === 1 || (rows.length > 0 && !widths.has(cells.length))) continue;
+    const isFirst = i === 0 && line < (rows[0]?.line ?? Infinity);
+    if (format === "csv" && (isFirst || /^#[ #]/.test(DECODER.decode(cells[0])))) continue;
+    refuse(
+      line,
+      `this row starts with #, but has all ${cells.length} cells. Add "comments: false" to ${CONFIG_FILE} if such rows are data, or "comments: true" to drop them`,
+    );
+  }
 }
 
 function isQuoted(cell: Uint8Array): boolean {

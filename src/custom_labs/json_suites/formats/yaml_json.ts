@@ -1,32 +1,18 @@
-import {
-  EVENT_ID,
-  type Event,
-  getScalarValue,
-  parseEvents,
-  SCALAR_STYLE,
-  type ScalarEvent,
-  YAMLException,
-} from "js-yaml";
+import { EVENT_ID, type Event, getScalarValue, SCALAR_STYLE, type ScalarEvent } from "js-yaml";
 import { LIMITS } from "../../../base/limits.ts";
 import { utf8Length } from "../../../base/utf8_bytes.ts";
-import { explainYamlError } from "../../../base/yaml/yaml_errors.ts";
+import { parseYaml, type YamlEvents } from "../../../base/yaml/yaml_events.ts";
 import { LabFileError } from "../../lab_files.ts";
 
 /**
- * Rewrites YAML 1.2 as JSON, with each value on its original line. It works on the parser's events,
- * because loaded values have lost their lines and the spelling of their numbers.
+ * Rewrites YAML 1.2 as a JSON array of documents, with each value on its original line. It works on
+ * the parser's events, because loaded values have lost their lines and the spelling of their numbers.
  */
 export function yamlAsJson(path: string, text: string): string {
-  const refuse: Refuse = (offset, message) => {
-    throw new LabFileError(`${path}:${text.slice(0, offset).split("\n").length}: ${message}`);
+  const refuse: Refuse = (line, message) => {
+    throw new LabFileError(`${path}:${line}: ${message}`);
   };
-  try {
-    return new YamlWriter(text, refuse).writeDocument();
-  } catch (error) {
-    if (!(error instanceof YAMLException)) throw error;
-    const { at, words } = explainYamlError(error.reason, text, error.mark?.position ?? 0);
-    return refuse(at, `invalid YAML: ${words}`);
-  }
+  return new YamlWriter(parseYaml(text, refuse), refuse).writeDocuments();
 }
 
 /**
@@ -35,7 +21,7 @@ export function yamlAsJson(path: string, text: string): string {
  */
 export const ODD_NUMBER = /^(NaN|-?Infinity|-?0\d)/;
 
-type Refuse = (offset: number, message: string) => never;
+type Refuse = (line: number, message: string) => never;
 
 /** A node's JSON, with the parts that a key or a merge needs. */
 interface Written {
@@ -59,22 +45,21 @@ class YamlWriter {
   /** The size of the JSON so far. */
   private bytes = 0;
 
-  constructor(text: string, refuse: Refuse) {
+  constructor({ text, events }: YamlEvents, refuse: Refuse) {
     this.refuse = refuse;
     this.text = text;
-    this.events = parseEvents(text, {});
+    this.events = events;
     this.lineEnd = text.indexOf("\n");
   }
 
-  writeDocument(): string {
-    if (this.events.length === 0) return "null";
-    const { json } = this.writeNode();
-    // Skip the events that close a document and open the next. A final `---` adds an empty one.
-    for (this.next += 2; this.next < this.events.length; this.next += 2) {
-      if (this.writeNode().json.trim() !== "null")
-        this.fail("a second document; put all cases in one");
+  writeDocuments(): string {
+    const documents: string[] = [];
+    // Skip the events that close a document and open the next.
+    for (; this.next < this.events.length; this.next += 2) {
+      this.anchors.clear();
+      documents.push(this.writeNode().json);
     }
-    return json;
+    return `[${documents.join(",")}]`;
   }
 
   private writeNode(): Written {
@@ -175,7 +160,7 @@ class YamlWriter {
   }
 
   private fail(reason: string): never {
-    return this.refuse(this.offset, reason);
+    return this.refuse(this.text.slice(0, this.offset).split("\n").length, reason);
   }
 }
 

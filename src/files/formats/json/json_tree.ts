@@ -45,6 +45,7 @@ const NAME_CACHE: (Name | undefined)[] = new Array(256).fill(undefined);
 const CACHED_NAME_BYTES = 256;
 const LINES_INFO: NodeInfo = { isNumbered: true };
 const VALUE_INFO: NodeInfo = {};
+const OPTIONAL_INFO: NodeInfo = { mayDiffer: "optional" };
 const NO_FORMS: readonly string[] = [];
 
 /** A JSON file, read in place. A node is the offset of a value. */
@@ -67,9 +68,18 @@ export class JsonTree implements Tree {
    */
   private readonly endCache: Int32Array;
   private readonly opened: number[] = [];
+  private readonly optionalNodes: readonly number[] | undefined;
 
-  /** With `isLines`, each JSON document in the file is an element of the list `line`. */
-  constructor(scan: JsonScan, isLines: boolean, linesBefore = 0) {
+  /**
+   * With `isLines`, each JSON document in the file is an element of the list `line`. The first
+   * document's `optionalFields` may differ.
+   */
+  constructor(
+    scan: JsonScan,
+    isLines: boolean,
+    linesBefore = 0,
+    optionalFields?: readonly string[],
+  ) {
     this.bytes = scan.bytes;
     this.scan = scan;
     this.root = isLines ? FILE : (scan.texts[0] as number);
@@ -78,6 +88,11 @@ export class JsonTree implements Tree {
     this.endCache = new Int32Array(
       scan.bytes.length < MIN_CACHED_BYTES ? 16 : 4 * MIN_CACHED_BYTES,
     ).fill(-1);
+    const first = scan.texts[0] as number;
+    if (optionalFields !== undefined && this.shape(first) === "record") {
+      const parts = Array.from(this.parts(first));
+      this.optionalNodes = parts.filter((part) => optionalFields.includes(this.name(part)));
+    }
   }
 
   shape(node: number): Shape {
@@ -158,6 +173,7 @@ export class JsonTree implements Tree {
   }
 
   about(node: number): NodeInfo {
+    if (this.optionalNodes?.includes(node)) return OPTIONAL_INFO;
     return node === LINES ? LINES_INFO : VALUE_INFO;
   }
 

@@ -21,7 +21,7 @@ import { JsonTree, LINE } from "./json_tree.ts";
 /** JSON, or JSON lines if either file has several documents. */
 export const JSON_FORMAT: Format = {
   *open([expectedBytes, actualBytes], options) {
-    const { selection, masks, linesBefore = 0, isNamed, counter } = options;
+    const { selection, masks, linesBefore = 0, isNamed, optionalFields, counter } = options;
     const scalars = allowedScalars(options);
     const expected = yield* JsonScan.of(expectedBytes, scalars, counter);
     const actual =
@@ -49,7 +49,7 @@ export const JSON_FORMAT: Format = {
       return { trees: null, selection, broken, isTooDeep, isLog };
     }
     const isLines = scans.some(({ texts }) => texts.length !== 1);
-    const treeOf = (scan: JsonScan) => new JsonTree(scan, isLines, linesBefore);
+    const treeOf = (scan: JsonScan) => new JsonTree(scan, isLines, linesBefore, optionalFields);
     const trees = [treeOf(expected), treeOf(actual)] as const;
     if (isLines) {
       const inLines = yield* preferLineMember(trees, options);

@@ -9,6 +9,7 @@ import { describeTried } from "../../../report/diagnosis/tried_messages.ts";
 import { withRebuiltDump } from "../../../report/dump/rebuilt_dump.ts";
 import { sentenceOf, wrongFieldIn } from "../../../report/dump/sentence.ts";
 import { YOUR_PROGRAM } from "../../../report/dump/unknown_program.ts";
+import { describeProvenance } from "../../../report/files/custom_lab.ts";
 import { linkedValue } from "../../../report/links/page_link.ts";
 import type { LinkedFinding } from "../../../report/links/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
@@ -167,7 +168,7 @@ export function DumpDetails({ report, run, expected }: VerifyResult) {
     deleteStoredDumps();
     dispatch({ type: "forgot" });
   };
-  const { actual, provenance, diagnosis, scenario } = report;
+  const { actual, diagnosis, scenario } = report;
   const name = `${lab.id}-${scenario ?? "scenario"}`;
   const sizeOf = ({ size_bytes: size }: { readonly size_bytes: number | null }) =>
     size === null ? "" : `, ${plural(size, "byte")}`;
@@ -177,7 +178,10 @@ export function DumpDetails({ report, run, expected }: VerifyResult) {
     ["Run", run],
     ["Entry", leftOut("entry")],
     ["Runbook", leftOut("runbook")],
-    ["Expected", `${report.expected.sha256}${sizeOf(report.expected)}, ${provenance}`],
+    [
+      "Expected",
+      `${report.expected.sha256}${sizeOf(report.expected)}, ${describeProvenance(report)}`,
+    ],
     ["Yours", `${actual.sha256}${sizeOf(actual)}`],
     ["Tried", diagnosis === null ? "" : describeTried(diagnosis, false)],
   ] as const;
