@@ -241,6 +241,12 @@ const crossSchema = z
           .literal(true)
           .optional()
           .describe("Present if a custom lab's `cases.tsv` lists the hash"),
+        is_answer: z
+          .literal(true)
+          .optional()
+          .describe(
+            "Present if the dump is a suite's answer or an `expected` file, not a recording",
+          ),
         is_hash: z
           .literal(true)
           .optional()
@@ -249,7 +255,12 @@ const crossSchema = z
         fails_case: z
           .literal(true)
           .optional()
-          .describe("Present if the programs agree, but contradict this published or listed hash"),
+          .describe(
+            "Present if the programs agree, but contradict this answer, or this published or listed hash",
+          ),
+        report: reportSchema
+          .optional()
+          .describe("With `fails_case` and `is_answer`, how the first wrong output differs"),
       })
       .optional()
       .describe("The lab's own dump, and which programs agree with it"),
@@ -647,7 +658,11 @@ export const examSchema = z
       .strictObject({ running: z.array(z.string()).describe("The cases that were interrupted") })
       .optional()
       .describe("Present if Ctrl-C or SIGTERM ended the exam"),
-    left_out: z.int().optional().describe("Any cases that lab.yaml excludes"),
+    left_out: z.int().optional().describe("Any cases that lab.yaml or --skip excludes"),
+    narrowed_by: z
+      .string()
+      .optional()
+      .describe("In a lab of inputs, the --scenario pattern, if it selects only some cases"),
     unused_entries: z.int().optional().describe("Any entries of a suite that lab.yaml doesn't use"),
     comment_rows: z.int().optional().describe("Any rows of a suite that start with #"),
     missing_inputs: z

@@ -47,7 +47,7 @@ export function classifyFailure(
     return {
       id: `${lab}/${fault.id}`,
       short: `The programs agree, but ${fault.clause}`,
-      full: "Their result must match a published or listed hash, and satisfy the lab's invariants. With --invariants, the dump must also be readable.",
+      full: "Their result must match a published or listed hash, or the expected answer, and satisfy the lab's invariants. With --invariants, the dump must also be readable.",
     };
   }
   if (testCase.cross && outcome === "failed") {

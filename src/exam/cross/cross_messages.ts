@@ -22,7 +22,13 @@ const BASELINES = {
 };
 
 /** Names what the programs were checked against, as a whole and as a hash. */
-function nameBaseline({ provenance, is_listed, is_hash }: NonNullable<Cross["baseline"]>) {
+function nameBaseline({
+  provenance,
+  is_listed,
+  is_answer,
+  is_hash,
+}: NonNullable<Cross["baseline"]>) {
+  if (is_answer) return { source: "the expected answer", hash: "the expected answer" };
   const hash = is_listed ? "the listed hash" : "the recorded hash";
   return is_hash ? { source: hash, hash } : BASELINES[provenance];
 }
@@ -79,18 +85,20 @@ export function describeGroups(cross: Cross, describePlace = (_: GroupDifference
 }
 
 /**
- * Reverses a difference if only the outlier has the scenario's published hash, so that sentences
- * describe the program that is wrong. In other scenarios, neither side is known to be correct.
+ * Reverses a difference if only the outlier has the published hash or the expected answer, so that
+ * sentences describe the program that is wrong. Otherwise, neither side is known to be correct.
  */
 export function orientDifference(
   difference: GroupDifference,
   { baseline, outputs = [] }: Cross,
 ): GroupDifference {
   const { name, from, is_swapped } = difference;
-  const hasPublishedHash = (program: string) =>
-    baseline?.provenance === "published" &&
-    outputs.some((output) => output.name === program && output.sha256 === baseline.sha256);
-  return hasPublishedHash(name) && !hasPublishedHash(from)
+  const isRight = (program: string) =>
+    baseline?.is_answer
+      ? baseline.agreeing.includes(program)
+      : baseline?.provenance === "published" &&
+        outputs.some((output) => output.name === program && output.sha256 === baseline.sha256);
+  return isRight(name) && !isRight(from)
     ? { ...difference, name: from, from: name, is_swapped: !is_swapped }
     : difference;
 }
@@ -168,9 +176,10 @@ export function differenceBlocks(
 ): Block[] {
   const { name, from, report, digests, note, broken } = difference;
   const agreeingCount = [name, from].filter((side) => baseline?.agreeing.includes(side)).length;
-  const missesPublishedHash = baseline?.provenance === "published" && agreeingCount < 2;
+  const isKnown = baseline?.provenance === "published" || baseline?.is_answer;
+  const missesKnownResult = isKnown && agreeingCount < 2;
   const isSettledByList = baseline?.is_listed && agreeingCount === 1;
-  const doubt = missesPublishedHash || isSettledByList || broken ? "" : " Either may be wrong.";
+  const doubt = missesKnownResult || isSettledByList || broken ? "" : " Either may be wrong.";
   const [expected, actual] = sidesOfDifference(difference);
   // If the final dumps agree, the case's first line already names the step.
   const step =

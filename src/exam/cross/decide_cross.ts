@@ -81,6 +81,8 @@ export async function decideCross<P extends PeerOutputs>(
       kind: classifyIndividualFailure(peer.verdict),
       ...findSameDump(peer, answered),
     }));
+  // If the programs disagree, their differences are reported instead of the answer's.
+  const isAgreed = grouping.groups.length === 1 && failures.length + own_failures.length === 0;
   const { flags, must_reject } = rules;
   const cross = {
     ...grouping,
@@ -90,7 +92,7 @@ export async function decideCross<P extends PeerOutputs>(
     outputs,
     failures,
     ...(own_failures.length > 0 && { own_failures }),
-    ...(baseline && { baseline }),
+    ...(baseline && { baseline: isAgreed ? baseline : { ...baseline, report: undefined } }),
   };
   const shown = outputs.find(({ name }) => name === grouping.differences[0]?.name) ?? outputs[0];
   // Drop a program's note, which guesses why its hash doesn't match its dump, if another program's

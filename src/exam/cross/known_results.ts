@@ -19,7 +19,9 @@ export function enforceKnownResults(result: Case, isStrict = false): Case {
       cross: { ...cross, invariants },
     };
   }
-  const isWrong = cross.groups.flat().every((name) => contradictsKnownHash(cross, name));
+  // Within a tolerance, programs may agree although only some of them are close to the answer.
+  const isRight = cross.groups.flat().map((name) => !contradictsKnownResult(cross, name));
+  const isWrong = baseline?.is_answer ? isRight.includes(false) : !isRight.includes(true);
   if (baseline === undefined || !isWrong) return result;
   return {
     ...result,
@@ -28,9 +30,10 @@ export function enforceKnownResults(result: Case, isStrict = false): Case {
   };
 }
 
-/** Whether a program's final state contradicts a published hash, or one in `cases.tsv`. */
-export function contradictsKnownHash({ baseline, outputs }: Cross, program: string): boolean {
-  if (baseline?.provenance !== "published" && !baseline?.is_listed) return false;
+/** Whether a program's final state contradicts a published hash, a listed one or an answer. */
+export function contradictsKnownResult({ baseline, outputs }: Cross, program: string): boolean {
+  if (baseline?.provenance !== "published" && !baseline?.is_listed && !baseline?.is_answer)
+    return false;
   // A program may agree despite another hash, in ignored fields. It may also disagree despite the
   // same hash, in its digests.
   const output = outputs?.find(({ name }) => name === program);

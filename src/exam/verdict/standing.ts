@@ -1,7 +1,6 @@
 import { chooseFilesFinding } from "../../report/dump/verdict_text.ts";
 import type { Report } from "../../report/schema.ts";
-import { contradictsKnownHash } from "../cross/known_results.ts";
-import { sharedFaultOf } from "../cross/shared_fault.ts";
+import { contradictsKnownResult } from "../cross/known_results.ts";
 import type { Case, Cross, RunFailure } from "../exam.ts";
 import { isDigestsFailure } from "../text/summary.ts";
 
@@ -146,14 +145,14 @@ class Peers {
     this.compared = programs.filter((name) => cross.groups.some((group) => group.includes(name)));
   }
 
-  /** Whether a program fails whatever the others print. A shared fault counts against all. */
+  /** Whether a program fails whatever the others print. A broken invariant counts against all. */
   failsAlone(name: string): boolean {
-    const { own_failures = [] } = this.cross;
+    const { own_failures = [], invariants = {} } = this.cross;
     return (
       !this.compared.includes(name) ||
       own_failures.some((failure) => failure.name === name) ||
-      contradictsKnownHash(this.cross, name) ||
-      sharedFaultOf(this.cross) !== undefined
+      contradictsKnownResult(this.cross, name) ||
+      "fails_case" in invariants
     );
   }
 
@@ -193,6 +192,13 @@ class Peers {
       (other) => this.compared.includes(other) && !this.agree(name, other),
     );
     if (differing.length === 0 && !this.failsAlone(name)) return PASSED;
+    const { report } = this.cross.baseline ?? {};
+    if (report !== undefined)
+      return {
+        kind: "failed",
+        fields: firstFieldNames(report),
+        shownFields: shownFieldNames(report),
+      };
     // Either dump can supply the field's name, because a report may show the pair either way round.
     const listFields = (pairs: Cross["first_fields"]) => [
       ...differing.map((other) => fieldsBetween(pairs, other, name)),

@@ -13,6 +13,8 @@ import { ignoresNothing } from "../../../../engine/custom_labs/lab_settings.ts";
 import { differenceIn, fitsOnlySecond } from "../../../../exam/cross/compare_peers.ts";
 import { firstDifferentStep } from "../../../../exam/cross/decide_cross.ts";
 import { placeField } from "../../../../exam/executions/case_sides.ts";
+import type { ReferenceDump } from "../../../../labs/any_lab.ts";
+import type { Report } from "../../../../report/schema.ts";
 import { UsageError, warn } from "../../../arguments/usage.ts";
 import type { ExpectedOutput } from "../../../lab_folder/expected_dumps.ts";
 import { checkCustomDump } from "../../../lab_folder/folder_report.ts";
@@ -32,7 +34,7 @@ import { type CrossLab, dumpFileOf, type ProgramOutput, saveDumpsCommand } from 
 
 /**
  * Adapts a custom lab to --cross. Recorded dumps are optional, and only used to report which
- * programs match them. Only a hash in cases.tsv affects the verdict.
+ * programs match them. Only a hash in cases.tsv or an expected answer affects the verdict.
  */
 export function folderCrossLab(context: CustomLabContext): CrossLab<FolderCase> {
   const { lab, settings } = context;
@@ -99,24 +101,16 @@ export function folderCrossLab(context: CustomLabContext): CrossLab<FolderCase> 
         (await readRecording(context, customCase)) ?? listedHashOf(context, customCase);
       if (recorded === null) return undefined;
       const { dump, digests } = recorded;
-      const agrees = async (output: ProgramOutput): Promise<boolean> => {
-        if (digests !== null && output.digests !== null) {
-          const step = await firstDifferentStep(digests, output.digests, false);
-          if (typeof step === "number") return false;
-        }
-        if (output.sha256 === dump.sha256) return true;
-        if (await isQuickMatch(lab, customCase, dump, dumpOf(output), settings)) return true;
-        const report = await checkCustomDump(
-          context,
-          output.program,
-          customCase,
-          dump,
-          dumpOf(output),
-        );
-        return report.verdict === "match";
-      };
       const agreeing: string[] = [];
-      for (const output of outputs) if (await agrees(output)) agreeing.push(output.name);
+      let firstWrong: Report | undefined;
+      for (const output of outputs) {
+        const step =
+          digests && output.digests && (await firstDifferentStep(digests, output.digests, false));
+        if (typeof step === "number") continue;
+        const wrong = await findMismatch(context, customCase, dump, output);
+        if (wrong === undefined) agreeing.push(output.name);
+        firstWrong ??= wrong;
+      }
       const outcome = outputs.every(({ verdict }) => verdict.outcome !== "passed")
         ? "trouble"
         : "failed";
@@ -131,10 +125,26 @@ export function folderCrossLab(context: CustomLabContext): CrossLab<FolderCase> 
         sha256: dump.sha256,
         agreeing,
         ...(customCase.sha256 === dump.sha256 && { is_listed: true }),
+        ...(customCase.expected && { is_answer: true, ...(firstWrong && { report: firstWrong }) }),
         ...(dump.isHash && { is_hash: true }),
       };
     },
   };
+}
+
+/** Compares an output with the lab's dump as an ordinary exam does; undefined if they match. */
+async function findMismatch(
+  context: CustomLabContext,
+  customCase: CustomCase,
+  expected: ReferenceDump,
+  output: ProgramOutput,
+): Promise<Report | undefined> {
+  const { lab, settings } = context;
+  const dump = dumpOf(output);
+  if (output.sha256 === expected.sha256) return undefined;
+  if (await isQuickMatch(lab, customCase, expected, dump, settings)) return undefined;
+  const report = await checkCustomDump(context, output.program, customCase, expected, dump);
+  return report.verdict === "match" ? undefined : report;
 }
 
 async function readRecording(
@@ -142,7 +152,9 @@ async function readRecording(
   customCase: CustomCase,
 ): Promise<ExpectedOutput | null> {
   const { name, expected, sha256, isRejected } = customCase;
-  const isKnown = expected || sha256 || expectedDumps.reference || lab.manifest?.cases.has(name);
+  // An answer decides the case, so a failure to read it must not be just a warning.
+  if (expected !== undefined) return expectedDumps.of(customCase);
+  const isKnown = sha256 || expectedDumps.reference || lab.manifest?.cases.has(name);
   if (isAdHocCase || isRejected || !isKnown) return null;
   return expectedDumps.of(customCase).catch(warnOfUnusable);
 }

@@ -1,4 +1,5 @@
 import { afterSecondRun, decideCross } from "../../../../exam/cross/decide_cross.ts";
+import { enforceKnownResults } from "../../../../exam/cross/known_results.ts";
 import { isCheckStopped } from "../../../../exam/cross/shared_invariants.ts";
 import type { Case, Compared, Exam, GroupDifference } from "../../../../exam/exam.ts";
 import {
@@ -302,7 +303,7 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
     });
     if (hasOtherDigests) this.withOtherDigests.add(testCase);
     const checked = (await this.checkInvariants?.(testCase, result, peers)) ?? result;
-    const shown = await lab.showCase?.(testCase, checked.outcome === "passed");
+    const shown = await lab.showCase?.(testCase, enforceKnownResults(checked).outcome === "passed");
     return { ...checked, ...shown, seconds };
   }
 }
