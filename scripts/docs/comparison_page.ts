@@ -1,22 +1,22 @@
-/** Makes the HTML report that the manual shows: the integers example with both of its adapters. */
+/** Makes the HTML report that the manual shows, by following docs/json_suites.md up to that page. */
 
-import { execFileSync, spawnSync } from "node:child_process";
-import { join } from "node:path";
+import { spawnSync } from "node:child_process";
+import { cpSync, readFileSync } from "node:fs";
+import { delimiter, join } from "node:path";
 import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 
-const EXAMPLE = join(PROJECT_ROOT, "conformance/examples/integers");
-
-/** Writes the report and the Go adapter to `folder`, and returns the report's path. */
+/** Runs the guide's commands in `folder`, and returns the report's path. */
 export function writeComparisonPage(folder: string): string {
-  const [adapter, page] = [join(folder, "adapter"), join(folder, "integers.html")];
-  execFileSync("go", ["build", "-o", adapter, "adapter.go"], { cwd: EXAMPLE });
-  const programs = ["--program", "python3 -B adapter.py", "--program", adapter];
-  const output = ["--names", "python,go", "--format", "html", "--output", page];
-  const { status, stderr } = spawnSync(
-    join(PROJECT_ROOT, "bin/assay"),
-    ["exam", "--lab", EXAMPLE, ...programs, ...output],
-    { cwd: EXAMPLE, encoding: "utf8" },
-  );
+  const guide = readFileSync(join(PROJECT_ROOT, "docs/json_suites.md"), "utf8");
+  const [, before = "", comparison] = /^(.*?)^```sh\n(.*?)^```$/ms.exec(guide) ?? [];
+  const commands = [...(before.match(/(?<=^\$ ).*/gm) ?? []), comparison];
+  const example = join(PROJECT_ROOT, "conformance/examples/integers");
+  cpSync(example, join(folder, "integers"), { recursive: true });
+  const { status, stderr } = spawnSync("bash", ["-c", commands.join("\n")], {
+    cwd: folder,
+    env: { ...process.env, PATH: join(PROJECT_ROOT, "bin") + delimiter + process.env["PATH"] },
+    encoding: "utf8",
+  });
   if (status !== 1) throw new Error(`expected the exam to find failures: ${stderr}`);
-  return page;
+  return join(folder, "integers.html");
 }

@@ -35,7 +35,7 @@ export function mergeAnswers(answers: readonly Answer[]): MergedAnswer {
   const leading = taggedRows.filter(({ isLeading }) => isLeading).map(({ row }) => row);
   const failures = answers.flatMap((_, i) => listProgramFailures(answers, i));
   return {
-    heading: describeStatus(answers, rows, failures),
+    heading: describeStatus(answers, rows, failures) + describeLeftOut(answers),
     totals: totalsLine(mergeExams(answers, rows)),
     rows,
     leading,
@@ -92,6 +92,13 @@ function describeStatus(
   if (exam.random) return "the random runs passed";
   if (exam.files) return `the ${isOneComparison(exam) ? "files" : "folders"} match`;
   return rows.length === 1 ? "the case passed" : `${allOf(rows.length, "cases")} passed`;
+}
+
+/** Keeps a pass from reading as one of the whole suite. */
+function describeLeftOut(answers: readonly Answer[]): string {
+  const { left_out } = (answers[0] as Answer).exam;
+  const isPass = answers.every(({ status }) => status === "passed");
+  return isPass && left_out ? `, with ${plural(left_out, "case")} left out` : "";
 }
 
 const FAILURE_HEADINGS: Readonly<Record<ExamFailure["kind"], string>> = {

@@ -25,7 +25,8 @@ interface Test {
 export function renderJunit(answers: readonly Answer[]): string {
   const tests = answers.map((answer, i) => [
     ...testsOfCases(answer),
-    ...(answer.exam.not_run > 0 ? [testOfNotRun(answer.exam.not_run)] : []),
+    ...testsOfAbsent("not run", answer.exam.not_run),
+    ...testsOfAbsent("left out", answer.exam.left_out),
     ...listProgramFailures(answers, i).map(testOfFailure),
   ]);
   // junit-10.xsd allows `skipped` only on <testsuite>.
@@ -62,9 +63,9 @@ function testOfCase(row: CaseRow, ending: readonly string[]): Test {
 }
 
 /** One entry stands for all cases that didn't run, because a report has only their number. */
-function testOfNotRun(count: number): Test {
-  const message = `${plural(count, "case")} not run`;
-  return { name: "not run", result: { element: "skipped", message } };
+function testsOfAbsent(name: string, count = 0): Test[] {
+  const message = `${plural(count, "case")} ${name}`;
+  return count === 0 ? [] : [{ name, result: { element: "skipped", message } }];
 }
 
 function testOfFailure({ kind, name, message }: ExamFailure): Test {

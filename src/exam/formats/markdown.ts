@@ -8,13 +8,14 @@ import { notableCases } from "../cross/cross_conclusion.ts";
 import type { Exam } from "../exam.ts";
 import type { Programs } from "../programs_exam.ts";
 import { renderOverview, renderRemarks, repeatsFailure } from "../text/answer_text.ts";
+import { CaseLabels } from "../text/case_labels.ts";
 import { regressionsFirst } from "../text/case_order.ts";
 import { detailedRowLines } from "../text/case_text.ts";
 import { describeOutcome, formatName, formatTitle, TOOL, totalsLine } from "../text/summary.ts";
 import type { ExamFailure } from "../verdict/exam_status.ts";
 import { describeExamined, divergenceCells, headOfCases, titledCrossTable } from "./page_parts.ts";
 import { programsTable } from "./programs_text.ts";
-import { buildScoreboard, formatPercent, labelOfCase, type Scoreboard } from "./scoreboard.ts";
+import { buildScoreboard, formatPercent, type Scoreboard } from "./scoreboard.ts";
 
 /**
  * GitHub drops a step summary that exceeds 1 MiB (GitHub Docs, "Workflow commands", step isolation
@@ -35,7 +36,7 @@ export function renderMarkdown(answers: readonly Answer[]): string {
   const isAlone = answers.length === 1;
   const overview = answers.some(repeatsFailure) ? renderRemarks : renderOverview;
   const ordered = regressionsFirst(rows, ({ outcome }) => [outcome]);
-  const scoreboard = buildScoreboard(answers);
+  const scoreboard = buildScoreboard(answers, code);
   const listed = scoreboard ? ordered.filter(({ outcome }) => outcome !== "passed") : ordered;
   const blocks = [
     `## ${TOOL}: ${heading}`,
@@ -55,7 +56,7 @@ export function renderMarkdown(answers: readonly Answer[]): string {
   return `${[...blocks, ...reports, footer].join("\n\n")}\n`;
 }
 
-function scoreTables({ lab }: Exam, { scores, parts }: Scoreboard): string[] {
+function scoreTables({ lab }: Exam, { scores, parts, gaps }: Scoreboard): string[] {
   const scoreRows = scores.map(({ name, passed, total }) => [
     code(name),
     `**${formatPercent(passed, total)}**`,
@@ -65,6 +66,7 @@ function scoreTables({ lab }: Exam, { scores, parts }: Scoreboard): string[] {
   const names = scores.map(({ name }) => code(name));
   return [
     table(["program", `score in ${code(formatName(lab))}`, "passed"], scoreRows),
+    gaps,
     table(["section or file", ...names], partRows, { bytes: SCORES_BYTES, rowName: "row" }),
   ];
 }
@@ -82,7 +84,9 @@ function casesTable(exam: Exam, cases: readonly CaseRow[]): string {
       rows.map((cells) => cells.map(code)),
       { isFirst },
     );
-  return table([...headOfCases(exam), "cause"], cases.map(row), { isFirst });
+  const labels = new CaseLabels(exam.cases);
+  const cells = cases.map((testCase) => row(testCase, labels));
+  return table([...headOfCases(exam), "cause"], cells, { isFirst });
 }
 
 /**
@@ -116,11 +120,11 @@ function table(
   return lines.join("\n");
 }
 
-function row(testCase: CaseRow): string[] {
+function row(testCase: CaseRow, labels: CaseLabels): string[] {
   const [offset = "", ...values] = divergenceCells(testCase);
   const cause = testCase.summary.isAmbiguous ? "ambiguous" : code(testCase.cause);
   return [
-    code(testCase.place ? labelOfCase(testCase) : formatTitle(testCase)),
+    code(testCase.place ? labels.labelOf(testCase) : formatTitle(testCase)),
     describeOutcome(testCase),
     offset,
     ...values.map(code),
@@ -202,7 +206,7 @@ export function code(text: string): string {
 }
 
 function programsRows(programs: Programs): string {
-  const [head = [], ...cells] = programsTable(programs, labelOfCase);
+  const [head = [], ...cells] = programsTable(programs, { hasLabels: true });
   const rows = cells.map(([name = "", ...results]) => [code(name), ...results]);
   return table(
     head.map((title, i) => (i === 0 ? title : code(title))),

@@ -1,9 +1,10 @@
+import { NO_SPECIFICATION } from "../../labs/version.ts";
 import type { CaseRow } from "../answer/answer.ts";
 import { crossTable } from "../cross/cross_messages.ts";
 import { describeOffset } from "../divergence/shown_divergence.ts";
 import type { Exam } from "../exam.ts";
+import { CaseLabels } from "../text/case_labels.ts";
 import { formatName } from "../text/summary.ts";
-import { labelOfCase } from "./scoreboard.ts";
 
 /** The parts that the Markdown and HTML formats share. */
 
@@ -15,10 +16,12 @@ export function headOfCases({ files }: Exam): string[] {
 export function titledCrossTable(cases: readonly CaseRow[]): string[][] {
   const [head, ...rows] = crossTable(cases);
   if (head === undefined || cases[0]?.place === undefined) return head ? [head, ...rows] : [];
+  const labels = new CaseLabels(cases);
   const inputs = cases.map(({ input, beginnings }) => input ?? beginnings?.input);
   const hasInput = inputs.some((input) => input !== undefined);
   const titled = rows.map(([, ...cells], i) => [
-    labelOfCase(cases[i] as CaseRow),
+    // The input has its own column here.
+    labels.labelOf({ ...(cases[i] as CaseRow), input: undefined, beginnings: undefined }),
     ...(hasInput ? [formatName(inputs[i]?.trimEnd() ?? "")] : []),
     ...cells,
   ]);
@@ -45,6 +48,8 @@ export function describeExamined(exam: Exam, quote = (name: string) => name): st
     `lab ${quote(lab)}`,
     `suite ${quote(suite)}`,
     engine,
-    `specification ${quote(versions.specification)}`,
+    ...(versions.specification === NO_SPECIFICATION
+      ? []
+      : [`specification ${quote(versions.specification)}`]),
   ].join(", ");
 }

@@ -7,6 +7,7 @@ import { shownDivergence } from "../divergence/shown_divergence.ts";
 import type { Case, ProgramsExam } from "../exam.ts";
 import { labelledExams, type Programs, sharedCases } from "../programs_exam.ts";
 import { hasBadCase, renderAnswers, renderRemarks } from "../text/answer_text.ts";
+import { CaseLabels, withInputColumn } from "../text/case_labels.ts";
 import { passesWithKnownFailures, regressionsFirst } from "../text/case_order.ts";
 import {
   caveatLines,
@@ -58,12 +59,9 @@ export function renderProgramsText(value: ProgramsExam, renderOptions: RenderOpt
 
 /**
  * Builds a table with a column per program and a row per case. If there are many cases, it omits
- * those that every program passed.
+ * those that every program passed. With `hasLabels`, labels replace the cases' names.
  */
-export function programsTable(
-  programs: Programs,
-  labelOf = ({ name }: Case) => formatName(name),
-): string[][] {
+export function programsTable(programs: Programs, { hasLabels = false } = {}): string[][] {
   const cases = regressionsFirst(
     sharedCases(programs.map(({ exam }) => exam.cases)),
     ({ results }) => results.flatMap((testCase) => testCase?.outcome ?? []),
@@ -73,10 +71,16 @@ export function programsTable(
       ? cases.filter(({ results }) => results.some((testCase) => testCase?.outcome !== "passed"))
       : cases;
   if (listed.length === 0) return [];
-  return [
+  const labels = new CaseLabels(cases.map(rowOf));
+  const table = [
     ["case", ...programs.map(({ name }) => name)],
-    ...listed.map((shared) => [labelOf(rowOf(shared)), ...shared.results.map(cell)]),
+    ...listed.map(({ name, results }) => [
+      hasLabels ? labels.labelOf(...results) : formatName(name),
+      ...results.map(cell),
+    ]),
   ];
+  const inputs = hasLabels ? [] : listed.map(({ results }) => labels.inputOf(...results));
+  return withInputColumn(table, inputs);
 }
 
 function cell(testCase: Case | null): string {

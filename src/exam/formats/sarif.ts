@@ -108,7 +108,7 @@ function runOf(answer: Answer, hasFailure: boolean): object {
       },
     ],
     results,
-    properties: { ...exam.versions },
+    properties: { ...exam.versions, left_out: exam.left_out },
   };
 }
 

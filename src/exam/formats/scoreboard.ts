@@ -1,6 +1,8 @@
+import { plural } from "../../base/text/plural.ts";
 import type { Answer, CaseRow } from "../answer/answer.ts";
-import type { Case } from "../exam.ts";
+import type { Case, Exam } from "../exam.ts";
 import { type SharedCase, sharedCases } from "../programs_exam.ts";
+import { CaseLabels } from "../text/case_labels.ts";
 import { formatName } from "../text/summary.ts";
 
 /** The scores of one or several programs in a lab of inputs, for the HTML and Markdown formats. */
@@ -11,6 +13,9 @@ export interface Scoreboard {
   readonly parts: readonly { readonly label: string; readonly cells: readonly string[] }[];
   /** The cases that some program fails, even if that is known. */
   readonly failing: readonly SharedCase<CaseRow>[];
+  readonly labels: CaseLabels;
+  /** Says which cases the scores don't cover. Empty if they cover the whole lab. */
+  readonly gaps: string;
 }
 
 export interface ProgramScore {
@@ -20,7 +25,10 @@ export interface ProgramScore {
 }
 
 /** Returns null unless the programs were checked against a lab of inputs. */
-export function buildScoreboard(answers: readonly Answer[]): Scoreboard | null {
+export function buildScoreboard(
+  answers: readonly Answer[],
+  quote = (text: string) => text,
+): Scoreboard | null {
   const cases = sharedCases(answers.map(({ rows }) => rows));
   if (cases[0] === undefined || !rowOf(cases[0]).place || rowOf(cases[0]).cross) return null;
   return {
@@ -37,7 +45,17 @@ export function buildScoreboard(answers: readonly Answer[]): Scoreboard | null {
       }),
     })),
     failing: cases.filter(({ results }) => results.some((row) => row && !hasPassed(row))),
+    labels: new CaseLabels(cases.map(rowOf)),
+    gaps: describeGaps((answers[0] as Answer).exam, quote),
   };
+}
+
+function describeGaps({ narrowed_by, left_out }: Exam, quote: (text: string) => string): string {
+  const gaps = [
+    narrowed_by && `cover only the cases that match ${quote(formatName(narrowed_by))}`,
+    left_out && `leave out ${plural(left_out, "more case")}`,
+  ].filter(Boolean);
+  return gaps.length === 0 ? "" : `These scores ${gaps.join(", and ")}.`;
 }
 
 /** Whether the program got the case right, whatever the known-failing list says. */
@@ -53,11 +71,6 @@ export function formatPercent(passed: number, total: number): string {
 /** The first result of a case. Every result has the case's place. */
 export function rowOf<TCase>({ results }: SharedCase<TCase>): TCase {
   return results.find((row) => row !== null) as TCase;
-}
-
-/** The title that the suite gives a case, or else the case's name. */
-export function labelOfCase({ place, name }: Case): string {
-  return formatName(place?.title || name);
 }
 
 type Part = [label: string, cases: SharedCase<CaseRow>[]];

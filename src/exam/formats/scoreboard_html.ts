@@ -22,21 +22,23 @@ import { failureLines } from "../text/exam_text.ts";
 import { formatCasePlace, splitSide } from "../text/side_blocks.ts";
 import { describeOutcome, formatName, TOOL, totalsLine } from "../text/summary.ts";
 import { describeExamined } from "./page_parts.ts";
-import { formatPercent, hasPassed, labelOfCase, rowOf, type Scoreboard } from "./scoreboard.ts";
+import { formatPercent, hasPassed, rowOf, type Scoreboard } from "./scoreboard.ts";
 
 /**
  * Each case is a `<details>`, so its columns are flex items. On a phone, the columns wrap and the
  * heading row is hidden, so each result shows its program's name.
  */
 const STYLE = `
+th{overflow-wrap:normal}.scores,.parts{overflow-x:auto}
 .scores tr>*{vertical-align:middle}.scores td{white-space:nowrap}.scores b{font-size:1.4em}meter{width:min(14em,12vw)}
-.parts{overflow-x:auto}.parts td{white-space:nowrap}.parts th[scope=row]{font-weight:400;min-width:11em}
+.parts td{white-space:nowrap}.parts th[scope=row]{font-weight:400;min-width:11em;overflow-wrap:anywhere}
 .cases details{margin:0;border-bottom:1px solid light-dark(#d1d9e0,#30363d);overflow-wrap:anywhere}
 .cases summary,.heads{display:flex;gap:0 8px;padding:4px 0;font-size:.9em}
 .cases summary>*,.heads>*{flex:0 1 10.5em;min-width:0;overflow-wrap:anywhere}
 .cases summary>:first-child,.heads>:first-child{flex:1 1 14em}
 .cases summary>:first-child::before{content:"\\25b8  "}.cases [open] summary>:first-child::before{content:"\\25be  "}
 .heads{position:sticky;top:0;background:Canvas;font-weight:700;border-bottom:1px solid}
+.heads>*{overflow-wrap:normal;overflow:hidden;text-overflow:ellipsis}
 .cases i{font-style:normal;position:absolute;clip-path:inset(50%)}
 .ok{color:light-dark(#14682d,#56d364)}.bad{color:light-dark(#b3151f,#ff8178);font-weight:600}
 .cases p,.cases pre{margin:4px 0 4px 18px}.cases p{font-size:.9em}
@@ -48,7 +50,7 @@ const STYLE = `
 export function renderScoreboardHtml(answers: readonly Answer[], scoreboard: Scoreboard): string {
   const { exam } = answers[0] as Answer;
   const { heading, failures } = mergeAnswers(answers);
-  const { scores, parts, failing } = scoreboard;
+  const { scores, parts, failing, gaps } = scoreboard;
   const names = scores.map(({ name }) => escapeHtml(name));
   const isPass = answers.every(({ status }) => status === "passed");
   const scoreRows = scores.map(({ passed, total }, i) => {
@@ -66,13 +68,13 @@ export function renderScoreboardHtml(answers: readonly Answer[], scoreboard: Sco
   const log = renderOverview(answers, { hidesDetailsHints: true });
   const body = [
     `<div class="scores">${table(["program", "score", "", "passed"], scoreRows)}</div>`,
-    exam.left_out ? `<p>The lab leaves out ${plural(exam.left_out, "more case")}.</p>` : "",
+    gaps && `<p>${escapeHtml(gaps)}</p>`,
     `<p class="verdict${isPass ? " match" : ""}">Result: ${escapeHtml(heading)}</p>`,
     ...failureLines(failures, UNPAINTED).map((line) => `<p>${escapeHtml(line)}</p>`),
     parts.length === 0 ? "" : "<h2>Scores by section and file</h2>",
     parts.length === 0 ? "" : `<div class="parts">${table(["", ...names], partRows)}</div>`,
     failing.length === 0 ? "" : `<h2>${plural(failing.length, "failing case")}</h2>`,
-    failing.length === 0 ? "" : renderCases(failing, names),
+    failing.length === 0 ? "" : renderCases(scoreboard, names),
     "<h2>This run</h2>",
     log.length === 0 ? "" : folded("Logs", `<pre>${escapeHtmlLines(log)}</pre>`),
     folded(
@@ -89,13 +91,16 @@ const MIN_QUOTE_LENGTH = 100;
 
 /** Halves the quotes until the list fits its budget. `names` are escaped. */
 function renderCases(
-  cases: Scoreboard["failing"],
+  scoreboard: Scoreboard,
   names: readonly string[],
   length: number = LIMITS.shown_input_bytes,
 ): string {
-  const rows = cases.map((shared) => renderCase(shared, names, length)).join("\n");
+  const { failing, labels } = scoreboard;
+  const rows = failing
+    .map((shared) => renderCase(shared, labels.labelOf(...shared.results), names, length))
+    .join("\n");
   if (length > MIN_QUOTE_LENGTH && utf8Length(rows) > LIMITS.page_cases_bytes)
-    return renderCases(cases, names, length / 2);
+    return renderCases(scoreboard, names, length / 2);
   const heads = ["case", ...names].map((name) => `<span>${name}</span>`).join("");
   return `<div class="cases"><div class="heads" aria-hidden="true">${heads}</div>\n${rows}\n</div>`;
 }
@@ -106,7 +111,12 @@ function describeCell(row: CaseRow | null): string {
   return row.trouble !== null && row.isFailing ? row.trouble.kind : describeOutcome(row);
 }
 
-function renderCase(shared: SharedCase<CaseRow>, names: readonly string[], length: number): string {
+function renderCase(
+  shared: SharedCase<CaseRow>,
+  label: string,
+  names: readonly string[],
+  length: number,
+): string {
   const failed = shared.results.filter((row) => row && !hasPassed(row)) as [CaseRow, ...CaseRow[]];
   const quote = (text: string) => `<pre>${escapeHtmlLines(splitSide(shorten(text, length)))}</pre>`;
   const quoteSide = (row: CaseRow, side: Side, caption = "") => {
@@ -129,7 +139,7 @@ function renderCase(shared: SharedCase<CaseRow>, names: readonly string[], lengt
   const { place, name } = rowOf(shared);
   const where = `${place && formatCasePlace(place)}, ${name}`;
   return folded(
-    `<span>${escapeHtml(labelOfCase(failed[0]))}</span>${cells.join("")}`,
+    `<span>${escapeHtml(label)}</span>${cells.join("")}`,
     [
       `<p class="faint">${escapeHtml(where)}</p>`,
       quoteShared("input"),

@@ -20,6 +20,7 @@ import type { Case, Exam } from "../exam.ts";
 import type { ExamFailure } from "../verdict/exam_status.ts";
 import { hasRandomSuite } from "./advice.ts";
 import { renderAnswers, renderRemarks } from "./answer_text.ts";
+import { CaseLabels, withInputColumn } from "./case_labels.ts";
 import { passesWithKnownFailures, regressionsFirst } from "./case_order.ts";
 import { isRepeatOf, renderTitledCase } from "./case_text.ts";
 import {
@@ -166,7 +167,8 @@ function table(cases: readonly Case[], { isDetailed }: RenderOptions): string[] 
   const isLong = cases.length > LISTED_CASES;
   const listed = isLong ? cases.filter(({ outcome }) => outcome !== "passed") : cases;
   if (listed.length === 0) return [];
-  const rows = listed.slice(0, isLong && !isDetailed ? LISTED_ROWS : undefined).map((testCase) => {
+  const shown = listed.slice(0, isLong && !isDetailed ? LISTED_ROWS : undefined);
+  const rows = shown.map((testCase) => {
     const place = shownDivergence(testCase.report);
     const what = testCase.report?.files === undefined ? "digests, " : "";
     const digestsNote = isDigestsFailure(testCase)
@@ -179,7 +181,17 @@ function table(cases: readonly Case[], { isDetailed }: RenderOptions): string[] 
     return [formatName(testCase.name), describeOutcome(testCase), offset, field ?? digestsNote];
   });
   const more = rows.length < listed.length ? [`and ${listed.length - rows.length} more`] : [];
-  return [...columnLines([["case", "outcome", "offset", "field"], ...rows]), ...more];
+  return [
+    ...linesWithInputs([["case", "outcome", "offset", "field"], ...rows], shown, cases),
+    ...more,
+  ];
+}
+
+/** Renders a table that has a heading, and a row for each of the `shown` among `all` cases. */
+function linesWithInputs(rows: string[][], shown: readonly Case[], all: readonly Case[]): string[] {
+  const labels = new CaseLabels(all);
+  const inputs = shown.map((testCase) => labels.inputOf(testCase));
+  return columnLines(withInputColumn(rows, inputs));
 }
 
 function crossTableLines(
@@ -190,11 +202,12 @@ function crossTableLines(
   const { cross, auto } = exam;
   const others = cases.filter(({ outcome }) => outcome !== "passed");
   const isLong = cross?.is_random || (others.length > 0 && cases.length > LISTED_CASES);
-  if (!isLong) return columnLines(crossTable(isDetailed ? cases : notableCases(exam, cases)));
+  const linesOf = (shown: readonly Case[]) => linesWithInputs(crossTable(shown), shown, cases);
+  if (!isLong) return linesOf(isDetailed ? cases : notableCases(exam, cases));
   const isCut = (auto || cross?.is_random) && !isDetailed;
   const listed = others.slice(0, isCut ? LISTED_ROWS : undefined);
   const more = listed.length < others.length ? [`and ${others.length - listed.length} more`] : [];
-  return [...columnLines(crossTable(listed)), ...more];
+  return [...linesOf(listed), ...more];
 }
 
 function describeFirstWrongStep({ listing, report }: Case): string {

@@ -112,3 +112,28 @@ test("a cross exam names its cases by title, shows their inputs, and has no scor
   expect(html).toContain('<th scope="row">Ends in &lt;F&gt; &amp; so on</th><td>leaf</td>');
   expect(markdown).not.toContain("%");
 });
+
+test("every format counts the cases that --skip drops", async () => {
+  const more = ["--skip", "odd/*", "--scenario", "*d*"];
+  const { stderr: _, json, sarif, ...texts } = await examine(writeLab(...PLURALS), NAIVE, more);
+  for (const text of Object.values(texts)) expect(text).toMatch(/3 (cases )?left out/);
+  for (const text of [json, sarif]) expect(text).toContain('"left_out": 3');
+  expect(texts.html).toContain("only the cases that match *d*, and leave out 3 more cases");
+  expect(texts.markdown).toContain("only the cases that match `*d*`");
+  expect(texts.html).not.toContain("specification");
+});
+
+test("a case without a title of its own is labelled with its input, and its file", async () => {
+  const words = (...titles: string[]) =>
+    JSON.stringify(titles.map((title, i) => ({ title, word: `w${i}`, plural: "" })));
+  const lab = writeLab(PLURALS[0].replace("\nrejected: invalid", ""), {
+    "a.json": words("own", "shared", "twin", "twin", ""),
+    "b.json": words("shared"),
+  });
+  const { text, markdown, html } = await examine(lab, NAIVE);
+  for (const label of ["own", "a.json: shared", "twin: w2", "twin: w3", "w4", "b.json: shared"]) {
+    expect(markdown).toContain(`| \`${label}\` | failed |`);
+    expect(html).toContain(`<summary><span>${label}</span>`);
+  }
+  expect(text.match(/(?<=^suite\/.* {2})w\d$/gm)).toEqual(["w2", "w3", "w4"]);
+});

@@ -1,6 +1,7 @@
 import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { writeComparisonPage } from "../../../scripts/docs/comparison_page.ts";
 import { filesDefinedIn } from "../../../scripts/examples/examples.ts";
 import { examSchema } from "../../../src/exam/exam.ts";
 import { ROOT, run, runCli, script, temporaryFolder } from "../support.ts";
@@ -25,6 +26,11 @@ test("the guide's example with sections has the cases that the guide lists", asy
   );
   expect(cases).toHaveLength(text.match(/^\| `\{/gm)?.length ?? 0);
   for (const [input] of cases) expect(text).toContain(`| \`${input?.trim()}\` |`);
+});
+
+test("the guide's comparison gives the scores that it shows", { tags: "integration" }, () => {
+  const page = readFileSync(writeComparisonPage(temporaryFolder()), "utf8");
+  expect(page.match(/(?<=<b>)[\d.]+%/g)).toEqual(["62.5%", "87.5%"]);
 });
 
 test.for([

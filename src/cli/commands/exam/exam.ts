@@ -70,21 +70,25 @@ export const run = interruptible(async (call, interruption) => {
  * Returns the exit code.
  */
 async function runExam<TCase extends NamedCase>(
-  lab: ExaminedLab<TCase>,
+  wholeLab: ExaminedLab<TCase>,
   interruption: Interruption,
 ): Promise<number> {
-  const { commandLine, suite } = lab;
+  const { commandLine, suite } = wholeLab;
   if (commandLine.has("invariants") && !commandLine.has("cross"))
     throw new UsageError("--invariants needs --cross and at least two programs");
   const isListWithoutProgram = commandLine.has("list") && commandLine.text("program") === undefined;
   const programs = isListWithoutProgram
     ? [{ name: "", command: "PROGRAM" }]
     : parsePrograms(commandLine);
-  const selected = selectCasesByPattern(lab.cases.concat(lab.large ?? []), {
-    scenario: commandLine.text("scenario"),
-    skip: commandLine.texts("skip"),
-  });
-  const planner = await lab.createPlanner(selected);
+  const all = wholeLab.cases.concat(wholeLab.large ?? []);
+  const scenario = commandLine.text("scenario");
+  const asked = selectCasesByPattern(all, { scenario });
+  const selected = selectCasesByPattern(all, { scenario, skip: commandLine.texts("skip") });
+  const planner = await wholeLab.createPlanner(selected);
+  // A skipped case still runs if --require needs it.
+  const kept = new Set(planner.candidates);
+  const skipped = asked.filter((testCase) => !kept.has(testCase)).length;
+  const lab = { ...wholeLab, leftOut: (wholeLab.leftOut ?? 0) + skipped };
   const isOrdinary = (testCase: TCase) => testCase !== lab.large;
   if (commandLine.has("list"))
     return listCases(
@@ -148,6 +152,7 @@ async function runExam<TCase extends NamedCase>(
       ...(notes.length > 0 && { notes }),
       ...leftOutOf(lab),
       ...(cases[0]?.place && { program_name: name }),
+      ...(cases[0]?.place && asked.length < all.length && { narrowed_by: scenario }),
       artifact,
       not_run,
     });

@@ -33,7 +33,8 @@ export async function runCrossExam<TCase extends NamedCase>(
   interruption: Interruption,
 ): Promise<number> {
   const { commandLine, suite, large } = lab;
-  const examiner = new CrossExaminer(await lab.crossLab(), commandLine, planner, interruption);
+  const crossLab = { ...(await lab.crossLab()), leftOut: lab.leftOut ?? 0 };
+  const examiner = new CrossExaminer(crossLab, commandLine, planner, interruption);
   const names = examiner.programs.map(({ name }) => name);
   const list = readKnownFailing(lab, planner.candidates, names);
   const streams = examiner.programs.map(({ program }) => program.streams);
