@@ -274,8 +274,8 @@ const crossSchema = z
 
 const sideFields = {
   input: z.string().optional().describe("A failing case's input, if it is a short text"),
-  expected: z.string().optional().describe("Likewise its answer, unless a field isn't compared"),
-  output: z.string().optional().describe("Likewise its output, unless a field isn't compared"),
+  expected: z.string().optional().describe("Likewise its answer, with `***` for uncompared values"),
+  output: z.string().optional().describe("Likewise its output"),
 };
 
 const caseSchema = z

@@ -418,7 +418,8 @@ class Differ {
     const elements = partners.reduce((sum, j) => sum - (j < 0 ? 1 : 0), inExpected.parts.length);
     const kind = above.kind.element({ elements, hasAdded: elements < inActual.parts.length });
     const locate = (i: number, j: number) => {
-      const step = () => (j < 0 ? stepTo(inExpected, i, key) : stepTo(inActual, j, key));
+      const step = () =>
+        j < 0 ? stepTo(inExpected, i, key, scope) : stepTo(inActual, j, key, scope);
       const place = {
         kind,
         above,
@@ -433,7 +434,7 @@ class Differ {
       return { place, scope: scopeOfPair(lists, i, j, scope) };
     };
     for (const tally of cut?.tallies ?? []) {
-      const step = () => stepTo(inActual, tally.row - inActual.from, key);
+      const step = () => stepTo(inActual, tally.row - inActual.from, key, scope);
       const row = { ...above, kind, above, step };
       const place =
         tally.column === null ? row : memberPosition(row, tally.column, noRepeat, NO_NODE, NO_NODE);
@@ -660,7 +661,7 @@ class Differ {
       const indexes = movedItems(partners);
       const first = Array.from(indexes.subarray(0, LISTED_MOVES), (at) => ({
         index: this.actual.index?.(actualNode, actual.from + at) ?? actual.from + at,
-        text: sideOf(this.actual, actual.parts[actual.from + at] as number).text,
+        ...sideOf(this.actual, actual.parts[actual.from + at] as number),
       }));
       const moved = { count: indexes.length, first };
       listed = {
@@ -868,13 +869,18 @@ function scopeOfPair(
   return i < 0 || !around.namesElements ? scope : scopeAt(expected, i, around).pairedWith(scope);
 }
 
-function stepTo({ tree, list, parts, from }: ListSlice, i: number, key: string | null): PathStep {
+function stepTo(slice: ListSlice, i: number, key: string | null, around: SelectionScope): PathStep {
+  const { tree, list, from } = slice;
   // Fall back to the index if the element has no key, as an ignored element may not.
-  const part = key === null ? NO_NODE : memberOf(tree, parts[from + i] as number, key);
-  if (key === null || part === NO_NODE || tree.about?.(list).isNumbered)
+  const part = key === null ? NO_NODE : memberOf(tree, elementAt(slice, i), key);
+  const about = tree.about?.(list);
+  // An ignored key may be a secret, unless the format declares it or the rule spells it out.
+  const rule = key === null || about?.key ? null : scopeAt(slice, i, around).member(key).leftOutBy;
+  const isIgnored = rule?.path?.some((step) => "key" in step && step.key === key) === false;
+  if (key === null || part === NO_NODE || about?.isNumbered || isIgnored)
     return { index: tree.index?.(list, from + i) ?? from + i };
   const value = tree.show(part);
-  return tree.about?.(list).hasEntries ? { key, value, isEntry: true } : { key, value };
+  return about?.hasEntries ? { key, value, isEntry: true } : { key, value };
 }
 
 /**

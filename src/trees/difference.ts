@@ -67,7 +67,7 @@ export interface OrderDifference {
    */
   readonly moved: {
     readonly count: number;
-    readonly first: readonly { readonly index: number; readonly text: string }[];
+    readonly first: readonly (DifferenceSide & { readonly index: number })[];
   };
   /** The number of the first line that has moved, in a text or table. */
   readonly firstLine?: number;

@@ -1,10 +1,18 @@
 /** One step from a node to a part of it. */
-export type PathStep =
-  /** `repeat` counts the earlier members with the same name. */
-  | { readonly name: string; readonly repeat?: number; readonly isFieldNumber?: true }
-  | { readonly index: number }
-  | KeyStep
-  | typeof ANY;
+export type PathStep = NameStep | { readonly index: number } | KeyStep | typeof ANY;
+
+export interface NameStep {
+  readonly name: string;
+  /** Counts the earlier members with the same name. */
+  readonly repeat?: number;
+  readonly isFieldNumber?: true;
+  /** Set for `..name`, which matches the member at any depth. Only ignored paths may have it. */
+  readonly isDeep?: true;
+}
+
+export function isDeepStep(step: PathStep | undefined): boolean {
+  return step !== undefined && "isDeep" in step;
+}
 
 /** The elements whose member `key` is shown as `value`. */
 export interface KeyStep {
@@ -77,8 +85,10 @@ function stepText(step: PathStep, isFirst: boolean): string {
     const value = IS_PLAIN_VALUE.test(step.value) ? step.value : `=${JSON.stringify(step.value)}`;
     return `[${key}=${value}]`;
   }
-  const { name, repeat = 0 } = step;
-  const text = PLAIN_NAME.test(name) ? (isFirst ? name : `.${name}`) : `[${JSON.stringify(name)}]`;
+  const { name, repeat = 0, isDeep } = step;
+  const isPlain = PLAIN_NAME.test(name) && !(isDeep && /^\d/.test(name));
+  const dots = isDeep ? ".." : isPlain && !isFirst ? "." : "";
+  const text = dots + (isPlain ? name : `[${JSON.stringify(name)}]`);
   return repeat === 0 ? text : `${text} (${ordinal(repeat + 1)})`;
 }
 
@@ -89,7 +99,8 @@ export function ordinal(number: number): string {
 const REPEAT = String.raw` \((?<repeat>\d+)(?:nd|rd|th)\)`;
 const STEP = new RegExp(
   [
-    String.raw`(?:\.?(?<name>[^.[\]"]+?)|\[(?<quoted>${QUOTED})\])(?:${REPEAT})?(?=[.[]|$)`,
+    // `..16` isn't a path, but a byte range without its start.
+    String.raw`(?<deep>\.\.(?![\d.]))?(?:\.?(?<name>[^.[\]"]+?)|\[(?<quoted>${QUOTED})\])(?:${REPEAT})?(?=[.[]|$)`,
     String.raw`\[(?<index>\d*)\]`,
     String.raw`\[(?<key>[\w$-]+|${QUOTED})=(?:=(?<odd>${QUOTED})|(?<value>${PLAIN_VALUE}))\]`,
   ].join("|"),
@@ -102,12 +113,17 @@ export function readPath(text: string): Path | null {
   for (STEP.lastIndex = 0; STEP.lastIndex < text.length; ) {
     const groups = STEP.exec(text)?.groups;
     if (groups === undefined) return null;
-    const { name, quoted = "", repeat, index, key, odd = "", value } = groups;
+    const { deep, name, quoted = "", repeat, index, key, odd = "", value } = groups;
     if (index !== undefined) steps.push(index === "" ? ANY : { index: Number(index) });
     else if (key !== undefined)
       steps.push({ key: decodeString(key), value: value ?? decodeString(odd) });
-    else if (repeat === undefined) steps.push({ name: name ?? decodeString(quoted) });
-    else steps.push({ name: name ?? decodeString(quoted), repeat: Number(repeat) - 1 });
+    else {
+      steps.push({
+        name: name ?? decodeString(quoted),
+        ...(repeat !== undefined && { repeat: Number(repeat) - 1 }),
+        ...(deep !== undefined && { isDeep: true }),
+      });
+    }
   }
   return steps.length === 0 ? null : steps;
 }

@@ -2,6 +2,7 @@ import { type Work, YieldCounter } from "../base/work.ts";
 import {
   ANY,
   decodeString,
+  isDeepStep,
   isSameStep,
   isSpecificElement,
   type KeyStep,
@@ -236,7 +237,12 @@ export class SelectionScope {
       all
         .filter(({ rest }) => fits(rest[0] as PathStep))
         .map(({ rule, rest }) => ({ rule, rest: rest.slice(1) }));
-    const scope = scopeOf(next(this.ignored), next(this.only), this.isOnly);
+    // `..name` also applies further down. It may have been reached twice, so drop the duplicates.
+    const deep = this.ignored.filter(({ rest }) => isDeepStep(rest[0]));
+    const isNew = (active: ActiveRule) =>
+      !deep.some(({ rule, rest }) => rule === active.rule && rest.length === active.rest.length);
+    const ignored = [...deep, ...next(this.ignored).filter(isNew)];
+    const scope = scopeOf(ignored, next(this.only), this.isOnly);
     this.childScopes.set(key, scope);
     return scope;
   }
@@ -312,6 +318,11 @@ export function* matchesAnyTree(
     const [step] = rest;
     if (step === undefined) return true;
     if (tree.isPacked?.(node)) return isInPacked(rule, tree, node, at ?? FULL_SCOPE);
+    const below = isDeepStep(step) && tree.shape(node) !== "value" ? tree.parts(node) : [];
+    for (let i = 0; i < below.length; i++) {
+      if (counter.shouldYieldAfter(2)) yield;
+      if (yield* has(tree, below[i] as number, rest, at)) return true;
+    }
     if (tree.shape(node) !== ("name" in step ? "record" : "list")) return false;
     const parts = tree.parts(node);
     for (let i = 0, repeat = -1; i < parts.length; i++) {

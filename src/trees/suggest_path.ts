@@ -11,6 +11,9 @@ const MAX_ELEMENTS = 8;
  * `line[].t` for `t`, `["a.b"]` for `a.b`. Returns null if there is none.
  */
 export function suggestPath(trees: readonly Tree[], { text, path }: SelectionRule): string | null {
+  // File patterns and JSONPath have their own spellings of `..name`.
+  const deep = text.replace(/(^|\.)\*\*\.|^\$\.\./, "..");
+  if (deep !== text) return deep;
   const wanted = namesIn(path ?? []);
   for (const tree of trees) {
     const queue: [node: number, path: Path][] = [[tree.root, []]];

@@ -60,9 +60,10 @@ export interface Tree {
   value(node: number, into: ValueSink): void;
   /**
    * Formats a node on one line for a report. Long text is truncated with `…`; the differ may then
-   * ask again, starting at byte `from`.
+   * ask again, starting at byte `from`. A text format shows the `written` bytes, if they are passed,
+   * instead of the node's own.
    */
-  show(node: number, from?: number): string;
+  show(node: number, from?: number, written?: Uint8Array): string;
   /** Describes a node. Called for every hashed node, so return a shared object per kind. */
   about?(node: number): NodeInfo;
   /**
@@ -114,6 +115,8 @@ export interface Tree {
   isPacked?(node: number): boolean;
   /** Whether a record or list is treated as a single value because it is nested too deeply. */
   isDeep?(node: number): boolean;
+  /** Whether a value is text that may hold fields, but wasn't parsed: a stray line or a ragged row. */
+  isUnparsed?(node: number): boolean;
 }
 
 /**

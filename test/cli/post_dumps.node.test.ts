@@ -331,10 +331,12 @@ test("a served lab shows its failing cases as a local one does", async () => {
   expect(sides(readFileSync(report, "utf8"))).toEqual(local);
 });
 
-test("the job quotes no output of a lab that ignores a field", async () => {
-  const PROGRAM = script(folder, "secret.sh", `echo '{"n": 7, "token": "SECRET"}'`);
+test("the job masks an ignored field, and a token in its command", async () => {
+  const PROGRAM = `KEY=SECRET ${script(folder, "secret.sh", `echo '{"n": 7, "token": "SECRET"}'`)}`;
   const { stdout } = await job({ LAB: "secret", PROGRAM });
   expect(stdout).toContain("n is 7, expected 1");
+  expect(stdout).toContain('  output    {"n": 7, "token": ***}');
+  expect(stdout).toContain('KEY="$KEY" ');
   expect(stdout).toContain("gave the same output");
   expect(stdout).not.toContain("SECRET");
 });

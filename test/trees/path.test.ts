@@ -14,7 +14,7 @@ test.each([
   expect(pathText(path)).toBe(text);
 });
 
-test.each(["", "a..b", "a[", "a[x]", 'a"', "a[id=]", "a."])("%j isn't a path", (text) => {
+test.each(["", "a...b", "a[", "a[x]", 'a"', "a[id=]", "a."])("%j isn't a path", (text) => {
   expect(readPath(text)).toBeNull();
 });
 

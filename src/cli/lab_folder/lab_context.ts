@@ -10,7 +10,6 @@ import {
   ignoresNothing,
   labSettingsWith,
 } from "../../engine/custom_labs/lab_settings.ts";
-import { mayHoldSecret } from "../../engine/custom_labs/secrets.ts";
 import { COMPARE_OPTIONS } from "../../engine/files/compare_options.ts";
 import type { Exam } from "../../exam/exam.ts";
 import type { CompareSettings } from "../../files/diff/files_findings.ts";
@@ -101,7 +100,7 @@ export async function createLabContext(
   const without = flagSettings.without.filter((name) => name !== "dump" || !needsDump);
   if (without.length < flagSettings.without.length)
     warn("assay: ignoring --without dump: some fields may differ, so a hash isn't enough");
-  const programSettings = { ...flagSettings, without, hidesOutputs: mayHoldSecret(lab, settings) };
+  const programSettings = { ...flagSettings, without, hidesOutputs: settings.mayHoldSecret };
   return { commandLine, folder, isAdHocCase, lab, expectedDumps, settings, programSettings };
 }
 

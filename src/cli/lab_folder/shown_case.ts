@@ -6,12 +6,13 @@ import type { CustomLabContext } from "./lab_context.ts";
 
 /** Builds the report fields that show a failing case. Takes the sides of {@link quoteSides}. */
 export async function showFailure(
-  { lab, folder }: CustomLabContext,
+  { lab, folder, settings }: CustomLabContext,
   customCase: CustomCase,
-  sides?: Parameters<typeof quoteSides>[2],
+  sides?: Parameters<typeof quoteSides>[3],
 ): Promise<ShownFields> {
   const { place } = placeField(customCase);
   if (place === undefined) return {};
   const artifact = findInWorkspace(join(folder, place.path));
-  return { place, ...(await quoteSides(lab, customCase, sides)), ...(artifact && { artifact }) };
+  const quotes = await quoteSides(lab, settings, customCase, sides);
+  return { place, ...quotes, ...(artifact && { artifact }) };
 }

@@ -10,6 +10,7 @@ import {
 import { type CommandLine, requireText } from "../arguments/options.ts";
 import { UsageError } from "../arguments/usage.ts";
 import { isFile, isFolder } from "../system/files.ts";
+import { withCommandSecrets } from "./command_secrets.ts";
 import type { Launch } from "./process/launcher_process.ts";
 import { findWindowsProgram, IS_WINDOWS, planWindowsLaunch } from "./process/windows_command.ts";
 
@@ -90,7 +91,8 @@ export function withPaths(command: string, paths: PlaceholderPaths = {}): string
 }
 
 /** Decides how to start a command with `args` on this system. */
-export function planLaunch(command: string, args = "", paths: PlaceholderPaths = {}): Launch {
+export function planLaunch(shown: string, args = "", paths: PlaceholderPaths = {}): Launch {
+  const command = withCommandSecrets(shown);
   if (IS_WINDOWS) return planWindowsLaunch(command, args, paths);
   // Without flags, add nothing: a here-document's last line must stay as it is.
   const line = withPaths(command, paths) + (args === "" ? "" : ` ${args}`);

@@ -35,6 +35,7 @@ export class ProgramStream {
   private readonly stderr = new ErrorExcerpt();
   private readonly program: StartedProgram;
   private readonly timeoutMilliseconds: number;
+  private readonly hidesOutputs: boolean;
   private recentStderr = new ErrorExcerpt();
   private chunks: Buffer[] = [];
   private bytes = 0;
@@ -45,7 +46,8 @@ export class ProgramStream {
   private fault: string | null = null;
   private hasHung = false;
 
-  constructor(program: StartedProgram, timeoutMilliseconds: number) {
+  constructor(program: StartedProgram, timeoutMilliseconds: number, hidesOutputs = false) {
+    this.hidesOutputs = hidesOutputs;
     this.program = program;
     this.timeoutMilliseconds = timeoutMilliseconds;
     program.stdout.on("data", (chunk: Buffer) => this.receive(chunk));
@@ -98,8 +100,9 @@ export class ProgramStream {
       const head = Buffer.concat(this.chunks).toString("latin1", 0, MAX_HEADER_BYTES);
       const [header, , size] = HEADER.exec(head) ?? [];
       if (header === undefined) {
+        const printed = this.hidesOutputs ? "other text" : JSON.stringify(head);
         if (/[^\d ]/.test(head) || this.bytes >= MAX_HEADER_BYTES)
-          this.stop(`printed ${JSON.stringify(head)} instead of "CODE SIZE\\n"`);
+          this.stop(`printed ${printed} instead of "CODE SIZE\\n"`);
         return;
       }
       this.expectedBytes = header.length + Number(size);

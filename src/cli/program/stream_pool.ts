@@ -15,11 +15,16 @@ import type { CaseKind } from "../../exam/executions/ending.ts";
 import { UsageError, warn } from "../arguments/usage.ts";
 import { readCaseInput } from "./case_input.ts";
 import { areProgramsStopped, PIPE, startProgram } from "./process/launcher.ts";
-import { type ProgramResult, resultOfExit, withPerturbation } from "./program.ts";
+import {
+  type ExecutionSettings,
+  type ProgramResult,
+  resultOfExit,
+  withPerturbation,
+} from "./program.ts";
 import { planLaunch } from "./program_command.ts";
 import { ProgramStream, type StreamEnd } from "./program_stream.ts";
 
-export interface StreamSettings {
+export interface StreamSettings extends Pick<ExecutionSettings, "hidesOutputs"> {
   readonly command: string;
   readonly jobs: number;
 }
@@ -149,7 +154,7 @@ export class StreamPool<TCase extends StreamedCase> {
     const { settings, environment, timeoutMilliseconds } = this;
     const launch = planLaunch(settings.command);
     const program = await startProgram(launch, environment, undefined, PIPE, timeoutMilliseconds);
-    return new ProgramStream(program, timeoutMilliseconds);
+    return new ProgramStream(program, timeoutMilliseconds, settings.hidesOutputs);
   }
 
   /** Ends a lane's stream. Unless that is clean, runs its cases again in groups. */

@@ -66,8 +66,11 @@ export class UserProgram {
     this.streams =
       stream === undefined
         ? null
-        : new StreamPool(stream, this.environment, settings.timeoutMilliseconds, (testCase) =>
-            this.run(testCase, this.dumpFlag(testCase, null), readWrittenDump, true),
+        : new StreamPool(
+            { ...stream, hidesOutputs: settings.hidesOutputs },
+            this.environment,
+            settings.timeoutMilliseconds,
+            (testCase) => this.run(testCase, this.dumpFlag(testCase, null), readWrittenDump, true),
           );
     this.collector = new OutputCollector({ without: settings.without });
     this.command = command;

@@ -1,6 +1,6 @@
 import { refuse } from "../../base/yaml/layout_error.ts";
 import { readYamlString, type YamlNode } from "../../base/yaml/yaml_node.ts";
-import { type Path, readPath } from "../../trees/path.ts";
+import { isDeepStep, type Path, readPath } from "../../trees/path.ts";
 
 /** Parses the values in `lab.yaml` that select parts of a case. */
 
@@ -150,6 +150,7 @@ function unquotedPathAdvice(key: string): string {
 function parsePath(node: YamlNode, key: string, text: string): SuitePath {
   const label = `${key} path ${JSON.stringify(text)}`;
   const steps = text === "." ? [] : readPath(text);
-  if (steps === null) refuse(node, `invalid ${label}; write it like tests[].input`);
+  if (steps === null || steps.some(isDeepStep))
+    refuse(node, `invalid ${label}; write it like tests[].input`);
   return { steps, text, label, line: node.line };
 }

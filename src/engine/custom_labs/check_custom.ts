@@ -25,7 +25,7 @@ import { buildHashFields } from "../../report/common_fields.ts";
 import { type Damage, withRunbookAndDamage } from "../../report/files/custom_lab_report.ts";
 import { reportOfFiles } from "../../report/files/files_report.ts";
 import type { Report } from "../../report/schema.ts";
-import { mayHoldSecret, reportWithoutSecrets } from "./secrets.ts";
+import { reportWithoutSecrets } from "./secrets/secret_report.ts";
 
 export const BYTE_UNKNOWN = `the wrong byte can't be located: ${ONLY_HASHES}`;
 
@@ -74,8 +74,8 @@ export async function checkCustomOutput(
   if (expected.isHash || printed !== null)
     return checkCustomHash(lab, testCase, expected, printed ?? (await sha256Hex(dump)), reproduce);
   const { layout, layout_sha256 } = lab;
-  const compare = (dumps: TwoFiles) =>
-    compareLabDumps(dumps, layout, settingsForCase(settings, testCase), runContext);
+  const caseSettings = settingsForCase(settings, testCase);
+  const compare = (dumps: TwoFiles) => compareLabDumps(dumps, layout, caseSettings, runContext);
   let findings = await compare([expected.dump, dump]);
   let name = expected.name ?? expectedDumpName(testCase, expected);
   if (findings.comparison.verdict !== "match" && testCase.otherAnswers) {
@@ -91,8 +91,10 @@ export async function checkCustomOutput(
     layout: layout && { name: lab.id, sha256: layout_sha256 ?? "" },
   };
   const build = (shown: FilesFindings) => reportOfFiles(shown, names, reproduce.program);
-  const hasSecret = testCase.input !== undefined && mayHoldSecret(lab, settings);
-  const report = hasSecret ? reportWithoutSecrets(findings, build) : build(findings);
+  const report =
+    settings.mayHoldSecret && findings.comparison.verdict !== "match"
+      ? await reportWithoutSecrets(findings, build, testCase, caseSettings, runContext)
+      : build(findings);
   if (report.verdict !== "match" && testCase.otherAnswers && expected.provenance === "recorded") {
     const count = testCase.otherAnswers.length + 1;
     report.files?.notes.push(`none of the ${count} right answers matches; this shows the first`);

@@ -6,7 +6,8 @@ import { type CustomLab, readGoldenDump } from "../../custom_labs/custom_lab.ts"
 import { CONFIG_FILE, LabFileError } from "../../custom_labs/lab_files.ts";
 import type { CompareOptions } from "../../files/diff/compare_options.ts";
 import type { CompareSettings } from "../../files/diff/files_findings.ts";
-import { type AbsentName, withHint } from "../../files/diff/format_diff.ts";
+import { type AbsentName, FORMS, withHint } from "../../files/diff/format_diff.ts";
+import { ignoredNames } from "../../files/formats/kaitai/naming/ignored_fields.ts";
 import { absentMembers, parseCompareSettings } from "../files/field_selection.ts";
 import { OptionError } from "../files/option_error.ts";
 import { withProto } from "../files/with_proto.ts";
@@ -47,11 +48,23 @@ export async function labSettingsWith(
     throw new OptionError("proto", null, "can't be combined with the lab's layout");
   }
   const { options, reader } = await withProto(merged, runContext);
+  const settings = parseCompareSettings(options, layout);
   return {
-    ...parseCompareSettings(options, layout),
+    ...settings,
+    mayHoldSecret: leavesValuesOut(layout, settings),
     ...(reader && { reader }),
     ...(labOptions.details && { listed: LIMITS.listed_details }),
   };
+}
+
+/** Ignoring a value's order or spelling, or allowing a tolerance, still compares that value. */
+function leavesValuesOut(
+  layout: CustomLab["layout"],
+  { ignoredPaths, only = [], spans }: CompareSettings,
+): boolean {
+  const inLayout = layout === null ? [] : ignoredNames(layout, { withTolerance: false });
+  const paths = ignoredPaths.filter((name) => !FORMS.includes(name));
+  return inLayout.length + paths.length + only.length + spans.length > 0;
 }
 
 /** `ignore` extends the lab's list. Every other option overrides the lab's value. */

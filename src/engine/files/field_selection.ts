@@ -12,7 +12,7 @@ import { detectFormats, FORMAT_NAMES } from "../../files/formats/index.ts";
 import type { LayoutFile } from "../../files/formats/kaitai/layout/read_layout.ts";
 import { describeUnknownField } from "../../files/formats/kaitai/naming/named_field.ts";
 import type { Lab } from "../../labs/lab.ts";
-import { readPath } from "../../trees/path.ts";
+import { isDeepStep, readPath } from "../../trees/path.ts";
 import { readTolerance, TOLERANCE_FORMS, type Tolerance } from "../../trees/tolerance.ts";
 import { type CompareOptions, givenValues } from "./compare_options.ts";
 import { OptionError } from "./option_error.ts";
@@ -122,8 +122,14 @@ function nameError(
   if (namedBy !== null && "field_map" in namedBy) {
     return `can't select a ${namedBy.id} field by name; pass a layout${bytes}`;
   }
+  const path = readPath(text);
+  if (path?.some(isDeepStep)) {
+    if (namedBy !== null) return "has .., which doesn't work with a layout; write the whole path";
+    if (option === "only") return "has .., which works only with ignore; write the whole path";
+    if (rangeError(option, text) !== null) return "is not a byte range";
+  }
   if (namedBy !== null) return describeUnknownField(namedBy, text);
-  if (readPath(text) === null) return "is not a field path, such as line[].gas";
+  if (path === null) return "is not a field path, such as line[].gas";
   if (hasFormat) return null;
   return `needs field names, but a file has an unknown binary format; pass a layout or --as FORMAT${bytes}`;
 }

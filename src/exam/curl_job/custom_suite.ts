@@ -30,7 +30,6 @@ import {
   notesOnUnknownByte,
 } from "../../engine/custom_labs/check_custom.ts";
 import { ignoresNothing, labSettings } from "../../engine/custom_labs/lab_settings.ts";
-import { mayHoldSecret } from "../../engine/custom_labs/secrets.ts";
 import type { CompareSettings } from "../../files/diff/files_findings.ts";
 import type { ReferenceDump } from "../../labs/any_lab.ts";
 import { buildHashFields } from "../../report/common_fields.ts";
@@ -264,12 +263,11 @@ class CaseReader {
   /** Quotes a failing case. The job has no HTML report, so it needs no output that is long. */
   quote(testCase: SuiteCase, outputs: CaseOutputs): Promise<ShownFields> {
     const { posted } = this.context;
-    if (mayHoldSecret(this.lab, this.settings)) return quoteSides(this.lab, testCase);
     const request = this.stateRequest(testCase);
     const isSmall = (size?: number | null) => (size ?? Infinity) <= LIMITS.shown_input_bytes;
     const hasOutput = hasState(outputs) && isSmall(posted.find(request.name)?.output?.size);
     const hasAnswer = isSmall(this.known.get(testCase.name)?.size_bytes);
-    return quoteSides(this.lab, testCase, {
+    return quoteSides(this.lab, this.settings, testCase, {
       expected: async () => (hasAnswer ? (await this.readExpected(testCase)).dump : null),
       output: async () => (hasOutput ? posted.requestBytes(request) : null),
     });
@@ -311,7 +309,7 @@ class CaseReader {
       mayBeEmpty ? ended : requireDump(ended, testCase, flag),
       output,
       mayChoose,
-      mayHoldSecret(this.lab, this.settings),
+      this.settings.mayHoldSecret,
     );
     const expected = this.known.get(testCase.name);
     if (dump?.kind !== "given" || expected === undefined) return dump;

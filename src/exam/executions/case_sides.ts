@@ -3,6 +3,9 @@ import { isText } from "../../base/pasted/contents.ts";
 import { losslessText } from "../../base/text/lossless_text.ts";
 import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
 import { type CustomLab, readListedFile } from "../../custom_labs/custom_lab.ts";
+import { settingsForCase } from "../../engine/custom_labs/check_custom.ts";
+import { maskOutputs } from "../../engine/custom_labs/secrets/masked_outputs.ts";
+import type { CompareSettings } from "../../files/diff/files_findings.ts";
 import type { Case } from "../exam.ts";
 
 /** Builds the report fields that show a case with an input: where it is, and how it failed. */
@@ -20,17 +23,26 @@ export type SideReader = () => Promise<Uint8Array | null>;
 
 /** Quotes a failing case's input, and whichever of the other sides are passed. */
 export async function quoteSides(
-  { files }: CustomLab,
-  { input, isRejected }: CustomCase,
-  others: Partial<Record<Side, SideReader>> = {},
+  lab: CustomLab,
+  settings: CompareSettings,
+  testCase: CustomCase,
+  others: Partial<Record<"expected" | "output", SideReader>> = {},
 ): Promise<ShownFields> {
+  const { input, isRejected } = testCase;
   if (input === undefined) return {};
+  const read = async (reader?: SideReader, max = Infinity) => {
+    const bytes = await reader?.().catch(() => null);
+    return bytes && bytes.length <= max && isText(bytes) ? bytes : null;
+  };
   const readInput = async () =>
-    input.size_bytes > LIMITS.quoted_file_bytes ? null : readListedFile(files, input);
+    input.size_bytes > LIMITS.quoted_file_bytes ? null : readListedFile(lab.files, input);
+  // Masking compares the sides again, which isn't worth it for the start of a large one.
+  const max = settings.mayHoldSecret ? LIMITS.quoted_file_bytes : Infinity;
+  const outputs = [await read(others.expected, max), await read(others.output, max)] as const;
+  const [expected, output] = await maskOutputs(lab, outputs, settingsForCase(settings, testCase));
   const fields: ShownFields = isRejected ? { must_reject: true } : {};
-  for (const [side, read] of Object.entries({ input: readInput, ...others })) {
-    const bytes = await read().catch(() => null);
-    if (bytes === null || !isText(bytes)) continue;
+  for (const [side, bytes] of Object.entries({ input: await read(readInput), expected, output })) {
+    if (bytes === null) continue;
     if (bytes.length <= LIMITS.shown_input_bytes) fields[side as Side] = losslessText(bytes);
     else fields.beginnings = { ...fields.beginnings, [side]: beginningOf(bytes) };
   }

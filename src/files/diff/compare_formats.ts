@@ -1,5 +1,10 @@
 import { LIMITS } from "../../base/limits.ts";
-import { type Contents, haveSameEncoding, TEXT_ENCODING } from "../../base/pasted/contents.ts";
+import {
+  type Content,
+  type Contents,
+  haveSameEncoding,
+  TEXT_ENCODING,
+} from "../../base/pasted/contents.ts";
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { countLines } from "../../base/text/input_text.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
@@ -32,6 +37,7 @@ import {
   isUnappliedName,
   LimitReached,
   NothingCompared,
+  type ParsedText,
   selectionOf,
   withHint,
 } from "./format_diff.ts";
@@ -52,16 +58,8 @@ async function diffInFirstFormat(
   settings: FormatSettings,
   runContext: RunContext | undefined,
 ) {
-  const { ignoredPaths, listed, start } = settings;
-  const options = {
-    selection: selectionOf(settings),
-    masks: ignoredPaths.filter(isMaskName),
-    optionalFields: settings.optionalFields,
-    linesBefore: start?.line,
-    isNamed: !!settings.as,
-    fileNames: settings.fileNames,
-    counter: runContext?.counter ?? new YieldCounter(),
-  };
+  const { ignoredPaths, listed } = settings;
+  const options = parseOptionsOf(settings, runContext);
   const { read, refusals } = await parseInFirstFormat(contents, rows(), options, runContext);
   if (read === null) return null;
   const both = [contents[0].bytes, contents[1].bytes] as const;
@@ -76,6 +74,18 @@ async function diffInFirstFormat(
   const hasOtherEncoding = encodingsDiffer && !ignoredPaths.includes(TEXT_ENCODING);
   const isSame = pass.diff.isSame && !isExact(settings, options) && !hasOtherEncoding;
   return { options, read, refusals, both, pass, encodingsDiffer, hasOtherEncoding, isSame };
+}
+
+function parseOptionsOf(settings: FormatSettings, runContext?: RunContext): ParseOptions {
+  return {
+    selection: selectionOf(settings),
+    masks: settings.ignoredPaths.filter(isMaskName),
+    optionalFields: settings.optionalFields,
+    linesBefore: settings.start?.line,
+    isNamed: !!settings.as,
+    fileNames: settings.fileNames,
+    counter: runContext?.counter ?? new YieldCounter(),
+  };
 }
 
 /** Without options, any byte difference is a mismatch, even whitespace in JSON. */
@@ -244,6 +254,24 @@ export async function findAbsentNames(
   return absent.map(({ text, hint }) => ({ name: text, hint }));
 }
 
+/** Parses one text alone, in the first format that fits. */
+export async function parseText(
+  content: Content,
+  settings: FormatSettings,
+  runContext?: RunContext,
+): Promise<ParsedText> {
+  const { rows } = detectFormats([content.bytes, content.bytes], settings);
+  const options = parseOptionsOf(settings, runContext);
+  const { read } = await parseInFirstFormat(
+    [content, content],
+    [...rows(), TEXT_ROW],
+    options,
+    runContext,
+  );
+  const { row, trees, selection } = read as ParsedFiles;
+  return { format: row.name, tree: trees[0], scope: selection.root };
+}
+
 /** Tries the formats in order. `refusals` has the results of those that failed. */
 async function parseInFirstFormat(
   contents: Contents,
@@ -280,6 +308,7 @@ function* runDiffPass(
   // LineTracker stops collecting after MAX_CHANGES, so it needs no more events than that.
   const maxIgnoredEvents = row.hasLines ? MAX_CHANGES : Infinity;
   const group = isPlain ? "places" : "kinds";
+  const parsedOf = (tree: Tree) => ({ format: row.name, tree, scope: selection.root });
   return {
     diff: yield* diffTrees(...trees, selection, {
       listed,
@@ -288,6 +317,7 @@ function* runDiffPass(
       counter,
       maxIgnoredEvents,
     }),
+    parsed: [parsedOf(trees[0]), parsedOf(trees[1])],
     values,
     places,
   };

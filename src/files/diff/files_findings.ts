@@ -20,6 +20,8 @@ export interface ByteSpan {
 /** The comparison options plus the ignored byte ranges, which add to what a layout ignores. */
 export interface CompareSettings extends FormatSettings {
   readonly spans: readonly ByteSpan[];
+  /** Set for a custom lab that leaves a value uncompared, which its reports must not quote. */
+  readonly mayHoldSecret?: boolean;
 }
 
 export interface FilesFindings extends Partial<BinaryFindings> {

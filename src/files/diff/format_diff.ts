@@ -8,10 +8,11 @@ import {
   parseSelectionRule,
   Selection,
   type SelectionRule,
+  type SelectionScope,
   VALUE_SPELLING,
 } from "../../trees/selection.ts";
 import type { Tolerance } from "../../trees/tolerance.ts";
-import type { ParseError } from "../../trees/tree.ts";
+import type { ParseError, Tree } from "../../trees/tree.ts";
 import type { BinaryFormat } from "../formats/binary/binary_format.ts";
 import type { RaggedRow } from "../formats/format.ts";
 import type { BrokenJson } from "../formats/json/json_parse_error.ts";
@@ -104,8 +105,21 @@ export function isUnappliedName({ why }: FormatNote): boolean {
   return why === "no-names" || why === "all-lines";
 }
 
+/** A text's tree, and what the options select in it. */
+export interface ParsedText {
+  readonly format: string;
+  readonly tree: Tree;
+  readonly scope: SelectionScope;
+}
+
+/** Returns a range of a text's bytes as a report may quote them; by default, all of them. */
+export interface QuotedText {
+  quote(start?: number, end?: number): Uint8Array;
+}
+
 export interface DiffPass {
   readonly diff: Diff;
+  readonly parsed: readonly [expected: ParsedText, actual: ParsedText];
   readonly values: WrongValues;
   /** Where the lines differ; null unless the format is line-based. */
   readonly places: LineTracker | null;
@@ -119,6 +133,8 @@ export interface FormatDiff extends DiffPass {
   /** The name in the table of formats. */
   readonly format: string;
   readonly contents: Contents;
+  /** Set if the `contents` may hold secrets, and must be quoted through these. */
+  readonly masked?: readonly [QuotedText, QuotedText];
   /** The ignored parts of lines. */
   readonly masks: readonly string[];
   /** The byte changes from a line diff; null if there are too many, or if lines are reordered. */

@@ -148,16 +148,20 @@ function withCommonHeader(expected: Dialect, actual: Dialect): [Dialect, Dialect
 
 /**
  * Header detection is a guess, so `column2` also selects a named second column, if both files give
- * it the same unique name.
+ * it the same name.
  */
 function resolveColumnNumber(step: PathStep, ...headers: (readonly string[])[]): PathStep {
   const columnName = columnNameOf(step);
   const index = headers[0]?.findIndex((_, i) => numberedColumn(i) === columnName) ?? -1;
   const name = headers[0]?.[index];
   if (name === undefined || headers.flat().includes(columnName)) return step;
-  if (headers.some((all) => all.indexOf(name) !== index || all.includes(name, index + 1)))
-    return step;
-  return "key" in step ? { ...step, key: name } : { name };
+  const repeatIn = (all: readonly string[] = []) =>
+    all.slice(0, index).filter((other) => other === name).length;
+  const repeat = repeatIn(headers[0]);
+  if (headers.some((all) => all[index] !== name || repeatIn(all) !== repeat)) return step;
+  // A key is always the first column of its name.
+  if ("key" in step) return repeat === 0 ? { ...step, key: name } : step;
+  return { name, repeat };
 }
 
 /**
@@ -310,8 +314,12 @@ class CsvTree implements Tree {
     return this.shape(node) === "record" ? ROW : RAGGED_ROW;
   }
 
+  isUnparsed(node: number): boolean {
+    return this.about(node) === RAGGED_ROW;
+  }
+
   raggedRowOf(node: number, file: RaggedRow["file"]): RaggedRow | null {
-    if (this.about(node) !== RAGGED_ROW) return null;
+    if (!this.isUnparsed(node)) return null;
     const { lines, widths } = this.rows;
     const [line, cells] = [lines[-3 - node] as number, widths[-3 - node] as number];
     return { file, line, cells, columns: this.columns.length };
@@ -328,15 +336,10 @@ class CsvTree implements Tree {
     }
   }
 
-  show(node: number, from = 0): string {
-    const start = this.start(node);
-    const end = this.end(node);
-    const endsInBareReturn =
-      node < 0 && this.dialect.lineEnd === RETURN && this.bytes[end - 1] === RETURN;
-    const bytes = this.bytes.subarray(
-      start,
-      endsInBareReturn ? end - 1 : textEnd(this.bytes, start, end),
-    );
+  show(node: number, from = 0, written?: Uint8Array): string {
+    const whole = written ?? this.bytes.subarray(this.start(node), this.end(node));
+    const endsInBareReturn = node < 0 && this.dialect.lineEnd === RETURN && whole.at(-1) === RETURN;
+    const bytes = whole.subarray(0, endsInBareReturn ? -1 : textEnd(whole, 0, whole.length));
     const text = node < 0 ? bytes : unquoted(bytes);
     const plain = node >= 0 && text.length <= MAX_NUMBER_LENGTH ? excerpt(text) : "";
     return /^-?\d[\d.]*(e[-+]?\d+)?$/i.test(plain) ? plain : this.values.show(text, from);

@@ -76,7 +76,7 @@ export function describeLookAlike(missing: Difference, all: readonly Difference[
   return describeAlikeNames(namesIn(missing), added);
 }
 
-/** Describes a difference in one sentence, even if it recurs: `hp is missing in all 62 lines`. */
+/** Describes a difference in one sentence, even if it recurs: `line[].hp is missing in all 62 lines`. */
 export function describeDifference(difference: Difference): string {
   const { path, form, isMetadata } = difference;
   if (isMetadata && form === null && isEntry(path.at(-2))) return describeMetadata(difference);
@@ -219,7 +219,7 @@ function describeChange(difference: Difference): string {
 /** `README has mode 0664, expected 0644`. */
 function describeMetadata(difference: Difference): string {
   const { path, count } = difference;
-  const [member, among] = describeLocation(difference);
+  const [, among] = describeLocation(difference);
   const entry = pathText(path.slice(0, -1));
   // Show an entry by its plain name, which `--ignore` and `--only` accept too.
   const name = /^\[name="([\w./@+-]+)"\]$/.exec(entry)?.[1] ?? entry;
@@ -229,7 +229,7 @@ function describeMetadata(difference: Difference): string {
   );
   const what = pathText(path.slice(-1));
   const has = actual === "" ? `no ${what}` : `${what} ${actualText}`;
-  const more = count === 1 ? "" : `; ${member} differs in ${among}`;
+  const more = count === 1 ? "" : `; ${what} differs in ${among}`;
   return `${name} has ${has}, expected ${expected === "" ? "none" : expectedText}${more}`;
 }
 
@@ -364,7 +364,7 @@ function describeFirstKeys({ order, path, count }: Difference): string {
 }
 
 /**
- * The member's path within its element, and how many elements are affected: `hp`, `all 62 lines`.
+ * The member's path in any element, and how many are affected: `line[].hp`, `all 62 lines`.
  * The path is empty for the element itself.
  */
 export function describeLocation({
@@ -373,9 +373,8 @@ export function describeLocation({
   listSize,
 }: Difference): [member: string, among: string] {
   const list = path.findLastIndex((step) => !("name" in step));
-  const member = describePath(path.slice(list + 1));
-  if (listSize === null)
-    return [member && describePath(wildcardPath(path)), plural(count, "place")];
+  const member = list === path.length - 1 ? "" : describePath(wildcardPath(path));
+  if (listSize === null) return [member, plural(count, "place")];
   const shared = listSize.hasAdded ? " that both files have" : "";
   const all = elementsOf(path.slice(0, list + 1), listSize.elements) + shared;
   return [member, count === listSize.elements ? `all ${all}` : `${count} of ${all}`];

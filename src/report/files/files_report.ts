@@ -16,7 +16,7 @@ import {
   widthsDocument,
 } from "./files_cause_messages.ts";
 import { describeNote, formatDocument, formatNotes } from "./format_messages.ts";
-import { encodingPlace, formatPlace } from "./format_place.ts";
+import { encodingPlace, formatPlace, maskedValues } from "./format_place.ts";
 import { layoutDocument, layoutNotes } from "./layout_document.ts";
 import { caveatDocument } from "./match_messages.ts";
 import { describeOffByOne } from "./number_hints.ts";
@@ -214,6 +214,7 @@ function firstDivergence({
   }
   const place = text && formatPlace(text, comparison.verdict, offset);
   if (place !== null) return { ...moved, ...place };
+  if (text?.masked) return { ...moved, ...maskedValues(text) };
   // Extra or missing lines are quoted, so they need no hex dump.
   if (text?.places?.first && text.start === null && comparison.verdict !== "mismatch") {
     return { ...moved, context: [] };

@@ -1,24 +1,10 @@
-import { readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
-import { runCli, script, temporaryFolder, write } from "../support.ts";
+import { script, temporaryFolder, write } from "../support.ts";
+import { examine } from "./all_formats.ts";
 import { writeLab } from "./input_lab.ts";
 import { NAIVE, PLURALS, secretLab } from "./suite_lab.ts";
 
 /** Tests how the reports of a lab of inputs show a failing case. */
-
-const FORMATS = ["text", "json", "markdown", "html", "junit", "tap", "github", "sarif"];
-
-/** Runs an exam from the folder that holds the lab, and returns its report in every format. */
-async function examine(lab: string, body: string, more: string[] = [], cwd = dirname(lab)) {
-  const folder = temporaryFolder();
-  const outputs = FORMATS.flatMap((name) => ["--format", name, "--output", join(folder, name)]);
-  const program = script(folder, "program.sh", body);
-  const args = ["exam", "--lab", lab, "--program", program, "--details", ...outputs, ...more];
-  const { stderr } = await runCli(args, { cwd });
-  const read = (name: string) => [name, readFileSync(join(folder, name), "utf8")];
-  return { stderr, ...Object.fromEntries(FORMATS.map(read)) };
-}
 
 test("each kind of failure shows its place, its title and its sides", async () => {
   const { text, junit, markdown, tap } = await examine(writeLab(...PLURALS), NAIVE);

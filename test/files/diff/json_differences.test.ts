@@ -90,14 +90,14 @@ test("lists of any length are compared by their values", { tags: "deep" }, async
 const STEPS = [1, 2, 3].map((pc) => `{"pc":${pc},"gas":"0x${pc}","refund":0}\n`).join("");
 
 test.each([
-  ["a missing field", /,"refund":0/g, "", "refund is missing in all 3 lines"],
-  ["an added field", /"gas"/g, '"op":1,"gas"', "op is there, but not expected, in all 3 lines"],
-  ["the same value", /"refund":0/g, '"refund":1', "refund is 1, expected 0, in all 3 lines"],
+  ["a missing field", /,"refund":0/g, "", "line[].refund is missing in all 3 lines"],
+  ["an added field", /"gas"/g, '"op":1,"gas"', "line[].op is there, but not expected, in all 3 lines"],
+  ["the same value", /"refund":0/g, '"refund":1', "line[].refund is 1, expected 0, in all 3 lines"],
   [
     "numbers as text",
     /"0x(\d)"/g,
     "$1",
-    'line[1].gas is 1, expected "0x1"; gas differs in all 3 lines',
+    'line[1].gas is 1, expected "0x1"; line[].gas differs in all 3 lines',
   ],
 ])("a difference that recurs is reported once: %s", async (_, part, other, sentence) => {
   expect(await reportLines(STEPS, STEPS.replace(part, other))).toEqual([sentence]);
@@ -146,7 +146,7 @@ test.each([
 test("a missing line is found even if all other lines lack a field", async () => {
   const actual = STEPS.replaceAll(',"refund":0', "").replace(/.*"pc":2.*\n/, "");
   expect(await reportLines(STEPS, actual)).toEqual([
-    "refund is missing in all 2 lines",
+    "line[].refund is missing in all 2 lines",
     'besides   line[2] is missing: {"pc":2,"gas":"0x2","refund":0}',
   ]);
 });
@@ -165,7 +165,7 @@ describe("--only and --ignore select what is compared", () => {
     [
       { ignoredPaths: ["line[].refnd"], only: ["line[].refund"] },
       [
-        "refund is 9, expected 0, in all 3 lines",
+        "line[].refund is 9, expected 0, in all 3 lines",
         "ignored   the rest differs (--only)",
         "note      neither file has line[].refnd",
       ],
@@ -460,7 +460,7 @@ describe("elements that only one file has", () => {
   test("a count that excludes added elements says that it covers only shared ones", async () => {
     const actual = changed(changed(without(12), 13, { at: 1 }), 14, { at: 1 });
     expect(await reportedFor([...actual, { id: 40, sum: 0, at: 0 }])).toContain(
-      "besides   at is 1, expected 0, in 2 of 8 elements of orders that both files have",
+      "besides   orders[].at is 1, expected 0, in 2 of 8 elements of orders that both files have",
     );
   });
 });

@@ -151,3 +151,16 @@ test.each([
   expect(verdict).toBe("mismatch");
   expect(files.notes.map((text) => text.split(", so")[0])).toEqual(note ? [note] : []);
 });
+
+test.each([
+  ["a,2,5", "column2", "match"],
+  ["a,1,6", "column2", "mismatch"],
+  ["a,1,6", "column3", "match"],
+  ["a,2,5", "column3", "mismatch"],
+])(
+  "with a repeated column name, the row %s and --ignore %s give a %s",
+  async (row, name, verdict) => {
+    const [expected, actual] = ["a,1,5", row].map((cells) => `run,time,time\n${cells}\n`);
+    expect(await reportOn(expected, actual, { ignore: [name] })).toMatchObject({ verdict });
+  },
+);

@@ -7,6 +7,7 @@ import {
 } from "../../../custom_labs/golden/digest_list.ts";
 import { recordingProgram } from "../../../custom_labs/golden/manifest_program.ts";
 import { ignoresNothing } from "../../../engine/custom_labs/lab_settings.ts";
+import { maskOutputs } from "../../../engine/custom_labs/secrets/masked_outputs.ts";
 import { stateDifference } from "../../../engine/files/compare_states.ts";
 import type { Case, Exam } from "../../../exam/exam.ts";
 import { folderCommand, referenceToBisect } from "../../../exam/exam_commands.ts";
@@ -412,7 +413,8 @@ class ReferenceSteps implements SteppedCase {
       expected,
       dump,
     );
-    const before = line === null ? [] : linesBefore(dump, line);
+    const [, shown] = await maskOutputs(context.lab, [expected.dump, dump], context.settings);
+    const before = line === null || shown === null ? [] : linesBefore(shown, line);
     const more = (paint: Paint) => renderParagraphs([[block("before", before)]], { paint });
     return mismatchResult(program.dumpCommand(testCase, step), note, report, more);
   }

@@ -302,7 +302,6 @@ export class CustomLabProgram implements ConcludingExaminer<FolderCase> {
     expected: Expectation | null,
     printed: Uint8Array | null,
   ): Promise<ShownFields> {
-    if (this.program.settings.hidesOutputs) return showFailure(this.context, customCase);
     return showFailure(this.context, customCase, {
       expected: async () => (await expected?.dumpFor(printed ?? new Uint8Array()))?.dump ?? null,
       output: async () => printed,

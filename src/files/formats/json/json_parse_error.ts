@@ -37,12 +37,6 @@ export function jsonParseError({ bytes, firstError }: JsonScan): JsonParseError 
   const first = firstToken(bytes);
   const { token: offset, text } = firstError ?? { token: first, text: first };
   const start = bytes.subarray(0, offset).lastIndexOf(0x0a) + 1;
-  const isUtf8 = isUtf8Text(bytes);
-  const textOf = (from: number, until: number) => {
-    const part = bytes.subarray(from, until);
-    if (!isUtf8) return escapeNonAscii(losslessText(part));
-    return new TextDecoder().decode(part).replace(/^\ufffd+|\ufffd$/g, "");
-  };
   const isCut =
     offset >= bytes.length || (bytes[offset] === QUOTE && afterString(bytes, offset) < 0);
   return {
@@ -50,9 +44,25 @@ export function jsonParseError({ bytes, firstError }: JsonScan): JsonParseError 
     start,
     line: 1 + countLines(bytes, 0, offset),
     column: 1 + utf16Length(bytes.subarray(start, offset)),
-    found: isCut ? null : (FIRST.exec(textOf(offset, offset + CONTEXT_BYTES))?.[0] ?? "\ufffd"),
-    before: LAST.exec(textOf(Math.max(0, offset - CONTEXT_BYTES), offset))?.[1] ?? null,
+    ...tokensAround(bytes.subarray(0, offset), bytes.subarray(offset), isCut),
     isBegun: isOpening(bytes[first]),
     isLines: text > first,
+  };
+}
+
+/** Finds the tokens next to an error, given the text on each side of it. */
+export function tokensAround(
+  before: Uint8Array,
+  after: Uint8Array,
+  isCut: boolean,
+): Pick<JsonParseError, "found" | "before"> {
+  const isUtf8 = isUtf8Text(before) && isUtf8Text(after);
+  const textOf = (part: Uint8Array) =>
+    isUtf8
+      ? new TextDecoder().decode(part).replace(/^\ufffd+|\ufffd$/g, "")
+      : escapeNonAscii(losslessText(part));
+  return {
+    found: isCut ? null : (FIRST.exec(textOf(after.subarray(0, CONTEXT_BYTES)))?.[0] ?? "\ufffd"),
+    before: LAST.exec(textOf(before.subarray(-CONTEXT_BYTES)))?.[1] ?? null,
   };
 }

@@ -207,8 +207,8 @@ export class JsonTree implements Tree {
     }
   }
 
-  show(node: number, from = 0): string {
-    const bytes = this.bytes.subarray(this.start(node), this.end(node));
+  show(node: number, from = 0, written?: Uint8Array): string {
+    const bytes = written ?? this.bytes.subarray(this.start(node), this.end(node));
     return excerpt(this.isText(node) ? bytes : collapseJson(bytes, from), from);
   }
 
@@ -234,6 +234,10 @@ export class JsonTree implements Tree {
 
   private isText(node: number): boolean {
     return this.scan.textLines.size > 0 && this.scan.textLines.has(node);
+  }
+
+  isUnparsed(node: number): boolean {
+    return this.isText(node) || this.isDeep(node);
   }
 
   isDeep(node: number): boolean {

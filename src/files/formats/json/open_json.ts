@@ -52,7 +52,13 @@ export const JSON_FORMAT: Format = {
     const treeOf = (scan: JsonScan) => new JsonTree(scan, isLines, linesBefore, optionalFields);
     const trees = [treeOf(expected), treeOf(actual)] as const;
     if (isLines) {
-      const inLines = yield* preferLineMember(trees, options);
+      const chosen = yield* preferLineMember(trees, options);
+      // Paths that were written for a single document still apply if stray lines surround it.
+      const hasSingle =
+        options.linesBefore === undefined && scans.some(({ texts }) => texts.length === 1);
+      const inLines = hasSingle
+        ? chosen.mapRules((rule) => (startsAtLine(rule) ? rule : inEachLine(rule)))
+        : chosen;
       return { trees, selection: inLines, broken, hasText, shownPath: asLinePath };
     }
     const hasLineRule = rules.some((rule) => lineOf(rule));
@@ -85,18 +91,21 @@ function* preferLineMember(
   { selection, linesBefore, counter }: ParseOptions,
 ): Work<Selection> {
   const isMember = (step: PathStep | undefined) => step === undefined || "name" in step;
-  const isAmbiguous = ({ path }: SelectionRule) =>
-    path !== null && covers([ALL_LINES], path) && isMember(path[1]);
+  const isAmbiguous = (rule: SelectionRule) => startsAtLine(rule) && isMember(rule.path?.[1]);
   if (![...selection.ignored, ...selection.only].some(isAmbiguous)) return selection;
-  const inEachLine = (rule: SelectionRule) => ({
-    ...rule,
-    path: [ALL_LINES, ANY, ...(rule.path ?? [])],
-  });
   // For an excerpt, assume that the member exists: it may be elsewhere in the file.
   const hasMember =
     linesBefore !== undefined ||
     (yield* matchesAnyTree(trees, inEachLine(parseSelectionRule(LINE)), null, counter));
   return selection.mapRules((rule) => (hasMember && isAmbiguous(rule) ? inEachLine(rule) : rule));
+}
+
+function inEachLine(rule: SelectionRule): SelectionRule {
+  return { ...rule, path: rule.path && [ALL_LINES, ANY, ...rule.path] };
+}
+
+function startsAtLine({ path }: SelectionRule): boolean {
+  return path !== null && covers([ALL_LINES], path);
 }
 
 /**
@@ -115,9 +124,8 @@ function forSingleLine(selection: Selection, trees: readonly JsonTree[]): Select
 }
 
 /** The rule's step after a leading `line`, if it has one. */
-function lineOf({ path }: SelectionRule): PathStep | undefined {
-  const [list, line] = path ?? [];
-  return list !== undefined && "name" in list && list.name === LINE ? line : undefined;
+function lineOf(rule: SelectionRule): PathStep | undefined {
+  return startsAtLine(rule) ? rule.path?.[1] : undefined;
 }
 
 function matchesSingleLine(rule: SelectionRule, tree: JsonTree): boolean {

@@ -121,10 +121,9 @@ class LineTree implements Tree {
     this.values.write(this.textOf(line), into);
   }
 
-  show(node: number, from = 0): string {
-    const start = this.start(node);
-    const end = textEnd(this.bytes, start, this.end(node));
-    return this.values.show(this.bytes.subarray(start, end), from);
+  show(node: number, from = 0, written?: Uint8Array): string {
+    const bytes = written ?? this.bytes.subarray(this.start(node), this.end(node));
+    return this.values.show(bytes.subarray(0, textEnd(bytes, 0, bytes.length)), from);
   }
 
   spelling(_region: Region, expected: NodeSpan, actual: NodeSpan): string[] {

@@ -321,7 +321,7 @@ test("assay diff compares JSON fields by name", async () => {
   const steps = (gas: number) => `{"pc":1,"gas":${gas}}\n{"pc":2,"gas":${gas}}\n`;
   const compared = (...options: string[]) => diff(steps(7), steps(8), ...options);
   expect((await compared()).first).toBe(
-    "MISMATCH  b.bin, byte 14: gas is 8, expected 7, in all 2 lines",
+    "MISMATCH  b.bin, byte 14: line[].gas is 8, expected 7, in all 2 lines",
   );
   for (const options of [
     ["--ignore", "line[].gas"],
@@ -386,7 +386,7 @@ test.each([
     ["--layout", layout, "--only", "units[].hp", "--ignore", "units"],
     "--only units[].hp is also ignored, so nothing would be compared",
   ],
-  [["--only", "a..b"], "a..b is not a field path"],
+  [["--only", "a...b"], "a...b is not a field path"],
 ])("assay diff refuses %j", async (options, message) => {
   const { code, stderr } = await diff(GAME, GAME.subarray(1), ...options);
   expect({ code, stderr }).toEqual({ code: 2, stderr: expect.stringContaining(message) });

@@ -1,0 +1,253 @@
+import { join } from "node:path";
+import * as fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { runCli, script, temporaryFolder, write } from "../support.ts";
+import { examine } from "./all_formats.ts";
+import { writeLab } from "./input_lab.ts";
+
+/** Tests that a custom lab's reports mask the uncompared values, and show the rest. */
+
+type Pair = readonly [expected: string | Uint8Array, actual: string | Uint8Array];
+
+/** Writes a lab with a case for each pair, and returns it with a program that prints the outputs. */
+function labOf(options: string, extension: string, pairs: readonly Pair[]) {
+  const files = pairs.flatMap(([expected, actual], i) => [
+    [`${i}.in`, `${i}`],
+    [`${i}.${extension}`, expected],
+    [`${i}.printed`, actual],
+  ]);
+  const config = `input: "*.in"\nexpected: "*.${extension}"\n${options}`;
+  const lab = writeLab(config, Object.fromEntries(files));
+  return [lab, `read -r name; cat '${lab}'/"$name".printed`] as const;
+}
+
+const examinePair = (options: string, extension: string, ...pair: Pair) =>
+  examine(...labOf(options, extension, [pair]));
+
+describe("a planted token", () => {
+  const record = (token: string, n: number) => ({ user: "ann", token, quota: n, tags: ["a"] });
+  const FORMATS: Record<string, [options: string, print: (tokens: string[]) => string]> = {
+    json: [
+      'ignore: [token, "items[].token"]',
+      ([token = "", ...others]) =>
+        `${JSON.stringify({ ...record(token, 0), items: others.map(record) }, null, 1)}\n`,
+    ],
+    jsonl: [
+      'ignore: ["line[].token"]',
+      (tokens) => tokens.map((token, n) => `${JSON.stringify(record(token, n))}\n`).join(""),
+    ],
+    csv: [
+      "ignore: [token]",
+      (tokens) => `user,token,quota\n${tokens.map((token, n) => `ann,${token},${n}\n`).join("")}`,
+    ],
+    log: [
+      "ignore: [token=]",
+      (tokens) => tokens.map((token, n) => `login ann token=${token} quota=${n}\n`).join(""),
+    ],
+  };
+  const editLines =
+    (edit: (lines: string[], at: number) => string[]) => (text: string, n: number) => {
+      const lines = text.split(/(?<=\n)/);
+      return edit(lines, n % lines.length).join("");
+    };
+  const DAMAGES: ((text: string, n: number, token: string) => string | Uint8Array)[] = [
+    (text) => text.replace("ann", "bob"),
+    (text, n) => text.slice(0, n % text.length),
+    (text, _, token) => `${text}debug: got ${token}\n`,
+    (text, _, token) => `${token}\n${text}`,
+    (text, _, token) => text.replace("ann", `Bearer ${token}`),
+    (text) => text + text,
+    (text) => `[${text}]`,
+    (text) => `{"data": ${text}}`,
+    (text) => JSON.stringify(text),
+    (text) => text.replaceAll('"', "'").replaceAll(",", ";"),
+    (text) => text.replaceAll("token", "Token"),
+    (text) => text.replace("token", "session"),
+    (text) => text.replace(/,\s*"quota"|,(?=\d)| (?=quota)/, " x "),
+    (text) => text.replaceAll("\n", "\r\n").replace("ann", "bob"),
+    (text) => `\ufeff${text}`,
+    (text) => `\0${text}`,
+    (text) => Buffer.from(`\ufeff${text.replace("ann", "bob")}`, "utf16le"),
+    () => "",
+    () => "error: no such user\n",
+    editLines((lines, at) => lines.toSpliced(at, 1)),
+    editLines((lines, at) => lines.toSpliced(at, 0, "\n", "done\n")),
+    editLines((lines, at) => lines.with(at, `[${lines[at]?.trim()}]\n`)),
+    editLines((lines) => lines.toReversed()),
+  ];
+  const token = fc.stringMatching(/^[Q-Z]{5}[1-9][Q-Z]{5}[1-9][Q-Z]{4}$/);
+  const tokens = fc.uniqueArray(token, { minLength: 8, maxLength: 8 });
+
+  test.each(Object.keys(FORMATS))("in damaged %s is in no report", async (extension) => {
+    const [options, print] = FORMATS[extension];
+    const samples = await fc.sample(
+      fc.tuple(tokens, fc.nat(9999), fc.boolean()),
+      2 * DAMAGES.length,
+    );
+    const pairs = samples.map(([all, n, isFresh], i): Pair => {
+      const printed = isFresh ? all.slice(4) : all.slice(0, 4);
+      const damage = DAMAGES[i % DAMAGES.length];
+      return [print(all.slice(0, 4)), damage(print(printed), n, printed[0])];
+    });
+    const reports = await examine(...labOf(options, extension, pairs));
+    expect(JSON.parse(reports.json).totals.failed).toBeGreaterThan(1.5 * DAMAGES.length);
+    // A part of a token is a leak too, and so are its bytes in hex.
+    const leak = /[Q-Z]{3}[1-9][Q-Z]{2}|(5[1-9a]){3}3[1-9](5[1-9a]){2}/;
+    const lines = Object.values(reports).join("\n").split("\n");
+    expect(lines.filter((line) => leak.test(line))).toEqual([]);
+  });
+});
+
+const LONG = "x".repeat(5000);
+
+test.each<[string, string, string, string, string, string[]]>([
+  [
+    "an object that has no ignored field",
+    "ignore: [r.t]",
+    "json",
+    '{"r":{"a":[],"t":{"x":1}}}',
+    '{"r":{"a":[{"id":"abcd1234"}],"t":2}}',
+    ['expected  {"r":{"a":[],"t":***}}', 'not expected: {"id":"abcd1234"}'],
+  ],
+  [
+    "the chosen field",
+    "only: [n]",
+    "json",
+    '{"n":1,"t":"PRIVATE"}',
+    '{"n":2,"t":"PRIVATE"}\ndone',
+    ['output    {"n":2,"t":***}', "line[1].n is 2, expected 1"],
+  ],
+  [
+    "the text around a recurring value",
+    "ignore: [t]",
+    "json",
+    '{"t":"PRIVATE-old","a":"none"}',
+    '{"t":"PRIVATE-new","a":"Bearer PRIVATE-new!"}',
+    ['a is "Bearer ***!", expected "none"'],
+  ],
+  [
+    "a short value that recurs",
+    "ignore: [t]",
+    "json",
+    '{"t":"seven77","a":"x"}',
+    '{"t":"seven77","a":"a seven77"}',
+    ['a is "a seven77"'],
+  ],
+  [
+    "a wrong value that equals an ignored one",
+    "ignore: [t]",
+    "json",
+    '{"t":"2020-01-01","a":"2020-01-02"}',
+    '{"t":"2020-01-01","a":"2020-01-01"}',
+    ['a is "2020-01-01", expected "2020-01-02"', '{"t":***,"a":"2020-01-01"}'],
+  ],
+  [
+    "why two values look alike",
+    "ignore: [t]",
+    "json",
+    '{"t":"PRIVATE-old","a":"a PRIVATE-old"}',
+    '{"t":"PRIVATE-new","a":"a PRIVATE-new"}',
+    ["differ only in the part shown as ***"],
+  ],
+  [
+    "the end of a long value",
+    "ignore: [t]",
+    "json",
+    `{"t":"PRIVATE${LONG}PRIVATE","a":"${LONG}"}`,
+    `{"t":1,"a":"${LONG}PRIVATE${LONG}PRIVATE end"}`,
+    ['xxx*** end"'],
+  ],
+  [
+    "a compared field with an ignored one's name",
+    "ignore: [a.id]",
+    "json",
+    '{"a":{"id":"PRIVATE"},"b":{"id":1}}',
+    '{"a":{"id":"PRIVATE"},"b":{"id":2}}',
+    ['{"a":{"id":***},"b":{"id":2}}'],
+  ],
+  [
+    "the compared words of invalid JSON",
+    "ignore: [t]",
+    "json",
+    '{"id":"abcd1234","t":"PRIVATE"}',
+    '{"id":"abcd1234","t":"PRIVATE" "x":PRIVATE99}',
+    ['{"id":"abcd1234","t":*** "x":***}', `unexpected '"x"' after "***"`],
+  ],
+  [
+    "a table's header",
+    "ignore: [t]",
+    "csv",
+    "n,t\n1,PRIVATE\n",
+    "n,t\n2,PRIVATE\n",
+    ["n,t\n", "2,***"],
+  ],
+  [
+    "a log's other words",
+    "ignore: [t=, timestamps]",
+    "log",
+    "10:00:00 t=PRIVATE sum=abcd1234\n",
+    "11:00:00 t=PRIVATE sum=abcd1235\n",
+    ['line[1] is "*** t=*** sum=abcd1235", expected "*** t=*** sum=abcd1234"'],
+  ],
+  ["the text after a range", "ignore: [2..8]", "txt", "a PRIVATE 1", "a PRIVATE 2", ['"a *** 2"']],
+  [
+    "the index of an element with an ignored key",
+    'ignore: ["s[].id"]',
+    "json",
+    '{"s":[{"id":"PRIVATE1","n":1},{"id":"PRIVATE2","n":2}]}',
+    '{"s":[{"id":"PRIVATE2","n":2}]}',
+    ['s[0] is missing: {"id":***,"n":1}'],
+  ],
+  [
+    "the key of an element under only",
+    'only: ["s[].n"]',
+    "json",
+    '{"s":[{"id":"first-one","n":1},{"id":"second-one","n":2}]}',
+    '{"s":[{"id":"second-one","n":2}]}',
+    ['s[id="first-one"] is missing'],
+  ],
+])("a report shows %s", async (_, options, extension, expected, actual, shown) => {
+  const reports = await examinePair(options, extension, expected, actual);
+  for (const text of shown) expect(reports.text).toContain(text);
+  expect(JSON.stringify(reports)).not.toMatch(/PRIVATE|50524956415445/);
+});
+
+test.each(["ignore: [t]", "only: [n]"])("with %s, an extra line is blamed", async (options) => {
+  const { text } = await examinePair(options, "json", '{"n":1,"t":1}\n', '{"n":1,"t":2}\ndone\n');
+  expect(text).toContain("byte 14: line[2] is there, but not expected: done");
+});
+
+test("masking moves no offset", async () => {
+  const pair = [
+    '{"t":"PRIVATE-1","a":"PRIVATE-1 x"}',
+    '{"t":"PRIVATE-22","a":"PRIVATE-1 y"}',
+  ] as const;
+  const { json } = await examinePair("ignore: [t]", "json", ...pair);
+  expect(JSON.parse(json).cases[0].report.first_divergence.offset).toBe(pair[1].indexOf("y"));
+});
+
+test("a binary format keeps its placeholders, and says why", async () => {
+  const cbor = (token: string, list: string) =>
+    Buffer.from(`\xa2\x61t\x67${token}\x61a${list}`, "latin1");
+  const pair = [cbor("PRIVATE", "\x80"), cbor("SECRETS", "\x81\xa1\x61x\x01")] as const;
+  const reports = await examinePair("ignore: [t]", "cbor", ...pair);
+  expect(reports.text).toContain("a[0] is there, but not expected: {...}");
+  expect(reports.text).toContain("some values are hidden, because");
+  expect(JSON.stringify(reports)).not.toMatch(/PRIVATE|SECRETS|505249|534543/);
+});
+
+test("a lab of flags is masked too, also with --cross, but assay diff isn't", async () => {
+  const lab = writeLab('ignore: ["s[].t"]\noutput: stdout', { "cases.tsv": "--x\tone\n" });
+  const folder = temporaryFolder();
+  const [right, wrong] = ['{"s":[]}', '{"s":[{"t":"PRIVATE","n":1}]}'];
+  const reference = script(folder, "right.sh", `echo '${right}'`);
+  await runCli(["record", "--lab", lab, "--program", reference]);
+  for (const more of [[], ["--cross", "--program", reference]]) {
+    const reports = await examine(lab, `echo '${wrong}'`, more);
+    expect(reports.text).toContain('{"t":***,"n":1}');
+    expect(reports.text).not.toContain("  output  ");
+    expect(JSON.stringify(reports)).not.toMatch(/PRIVATE|50524956415445/);
+  }
+  const files = [join(lab, "golden/one.bin"), write(folder, "wrong.json", wrong)];
+  expect((await runCli(["diff", ...files, "--lab", lab])).stdout).toContain("PRIVATE");
+});
