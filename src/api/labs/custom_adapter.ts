@@ -15,6 +15,9 @@ import {
 } from "../../custom_labs/custom_lab.ts";
 import { LabFileError, type ServedLab } from "../../custom_labs/lab_files.ts";
 import { chooseFileName, findNamedFiles } from "../../custom_labs/printed_files.ts";
+import { DigestsComparator } from "../../diagnose/digests/digests_comparator.ts";
+import { recordedDigests } from "../../diagnose/digests/expected_digests.ts";
+import { runComparator } from "../../diagnose/digests/feed.ts";
 import { caseOfParameters, parameterNames } from "../../diagnose/served/case_parameters.ts";
 import { type LabWithSource, withSource } from "../../diagnose/served/lab_source.ts";
 import { customLabVersions } from "../../engine/custom_labs/check_custom.ts";
@@ -23,13 +26,19 @@ import {
   checkServed,
   formatServedCommand,
 } from "../../engine/custom_labs/check_served.ts";
-import { customDigestsReport } from "../../engine/custom_labs/custom_digests.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
-import { customDigestsText, partFilter, partQuery } from "../../report/runs/digests_report.ts";
+import { SCHEMA_VERSION } from "../../labs/version.ts";
+import {
+  comparisonFields,
+  customDigestsText,
+  type DigestsReport,
+  partFilter,
+  partQuery,
+} from "../../report/runs/digests_report.ts";
 import { postCommand } from "../../report/text_parts/curl_command.ts";
+import { createLinesFeed } from "../bodies/lines_body.ts";
 import { extractCustomLabHash } from "../bodies/submission_body.ts";
-import { readTextBody } from "../bodies/whole_body.ts";
 import type { RequestRunContext } from "../capacity/request_run_context.ts";
 import type { AppContext } from "../http/app_env.ts";
 import { respondWithEtag } from "../http/conditional.ts";
@@ -45,7 +54,6 @@ import {
   customSuites,
   summarizeCustomLab,
 } from "./custom_documents.ts";
-import { readSubmittedPart } from "./custom_part.ts";
 import type { ScenarioDocument } from "./documents.ts";
 import { withJoinedAnswers } from "./joined_answers.ts";
 import type { LabAdapter, RunAdapter } from "./lab_adapter.ts";
@@ -227,16 +235,31 @@ function customRun(
       return { report, command: report.reproduce.program, cacheableDump: null };
     },
     async checkDigests(range) {
-      const expected = await expectedDigests();
-      const run = { steps: expected.first + expected.words.length, lab: { step_name: "step" } };
+      const list = await expectedDigests();
+      const expected = recordedDigests(list);
+      const run = { steps: expected.steps, lab: { step_name: expected.stepName } };
       const asked = resolveStepRange(run, range);
-      const { text } = await readTextBody(c.req.raw, LIMITS.recorded_body_bytes, runContext);
-      const { actual, part } = readSubmittedPart(text, expected, asked);
+      // The recorded steps needn't start at 0.
+      const skipped = Math.ceil(Math.max(0, list.first - asked.from) / asked.stride);
+      const part = { ...asked, from: asked.from + skipped * asked.stride };
+      if (part.from >= part.until) {
+        const detail = `the run has none of these steps; expected steps from ${list.first} to ${run.steps - 1}`;
+        throw new Problem("invalid-body", [{ detail }]);
+      }
+      const lines = Math.max(LIMITS.digest_lines, list.words.length);
+      const comparator = new DigestsComparator(expected, part, { lines });
+      const comparison = await runComparator(comparator, createLinesFeed(c.req.raw, runContext));
       const file = chooseFileName("digests.txt", named);
-      const report = customDigestsReport(lab, testCase, expected, actual, part, {
-        program: `${command} --digests${partFilter(run, asked)} > ${file}`,
-        curl: postCommand(file, caseUrl(served, "digests/verify") + partQuery(run, asked)),
-      });
+      const report: DigestsReport = {
+        schema_version: SCHEMA_VERSION,
+        ...comparisonFields(comparison, part),
+        ...{ lab: id, scenario: testCase.name, parameters: {}, steps: list.words.length },
+        ...{ account: null, diagnosis: null, versions: customLabVersions(lab) },
+        reproduce: {
+          program: `${command} --digests${partFilter(run, asked)} > ${file}`,
+          curl: postCommand(file, caseUrl(served, "digests/verify") + partQuery(run, asked)),
+        },
+      };
       return { report, text: () => customDigestsText(report) };
     },
   };

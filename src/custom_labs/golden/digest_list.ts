@@ -41,14 +41,10 @@ class StepLineCounter {
   }
 }
 
-/**
- * Parses the digests of steps that are `stride` apart, ignoring empty lines. `steps` is the
- * expected count, if it is known.
- */
+/** Parses a run's digests, ignoring empty lines. `steps` is the expected count, if it is known. */
 export function readDigests(
   text: string,
   steps: number | null = null,
-  stride = 1,
 ): DigestList | UnparsedDigests {
   const words: string[] = [];
   const count = new StepLineCounter();
@@ -60,7 +56,7 @@ export function readDigests(
     if (line !== null) read++;
     if (parseError !== null) continue;
     if (words.length === 0 && line !== null) first = line.step;
-    const next = first + words.length * stride;
+    const next = first + words.length;
     if (line?.step === next) words.push(line.word);
     else {
       const [actual, expected] =

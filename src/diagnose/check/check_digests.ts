@@ -7,6 +7,7 @@ import {
   type DigestsComparison,
   type DigestsLimits,
 } from "../digests/digests_comparator.ts";
+import { simulatedDigests } from "../digests/expected_digests.ts";
 import { type Feed, runComparator } from "../digests/feed.ts";
 import type { Diagnosis } from "../findings.ts";
 import type { ObservedState } from "../program/evidence.ts";
@@ -17,9 +18,7 @@ export interface DigestsFindings {
   /** The steps that the digests must cover. */
   readonly part: StepRange;
   readonly comparison: DigestsComparison;
-  /** Whether the step before the first wrong one is known to be correct. */
-  readonly is_exact: boolean;
-  /** What the correct run does in the first wrong step; null unless `is_exact`. */
+  /** What the correct run does in the first wrong step; null unless that is known exactly. */
   readonly account: StepSummary | null;
   /**
    * The bugs that explain all lines; null if no line is wrong, there are too many lines, or no
@@ -47,13 +46,12 @@ export async function checkDigests(
   feed: Feed,
   { limits, runContext, isExact, diagnoses = true }: DigestsOptions = {},
 ): Promise<DigestsFindings> {
-  const comparator = new DigestsComparator(scenario, part, limits, runContext, isExact);
+  const expected = simulatedDigests(scenario, limits?.hashed_bytes, runContext);
+  const comparator = new DigestsComparator(expected, part, limits, isExact);
   const comparison = await runComparator(comparator, feed);
   const { divergence } = comparison;
-  const is_exact =
-    divergence !== null && (divergence.last_agreeing_step ?? -1) === divergence.step - 1;
   // If only the numbering is wrong, there is no wrong step to describe.
-  const isReported = is_exact && divergence.shift?.cause !== "numbering";
+  const isReported = divergence?.is_exact && divergence.shift?.cause !== "numbering";
   const account = isReported
     ? await runInSlices(summariseStep(scenario, divergence.step, "digest"), runContext)
     : null;
@@ -62,7 +60,7 @@ export async function checkDigests(
   const states = lines?.map((line) => ({ ...line, of: "digest" as const }));
   const diagnosis =
     states === undefined ? null : await diagnoseDigests(scenario, states, runContext);
-  return { scenario, part, comparison, is_exact, account, diagnosis };
+  return { scenario, part, comparison, account, diagnosis };
 }
 
 /** Finds the causes that reproduce every line, or else the known bug that reproduces the most. */

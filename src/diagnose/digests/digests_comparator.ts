@@ -1,14 +1,13 @@
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
-import type { RunContext } from "../../base/run_context.ts";
 import { SubmittedLines } from "../../base/text/submitted_lines.ts";
 import { utf8Bytes } from "../../base/utf8_bytes.ts";
 import { ascii } from "../../dumps/layout/value.ts";
-import { isDigestsHeading, parseHashLine } from "../../labs/digests/digest_line.ts";
+import { isDigestsHeading } from "../../labs/digests/digest_line.ts";
 import type { StepRange } from "../../labs/digests/digests.ts";
-import { StateHashes } from "../../labs/digests/state_hashes.ts";
-import type { Run, Scenario } from "../../labs/lab.ts";
+import type { Scenario } from "../../labs/lab.ts";
 import { withArticle } from "../../labs/parts/parameter_types.ts";
+import type { ExpectedDigests } from "./expected_digests.ts";
 import { ComparisonSettled } from "./feed.ts";
 
 /**
@@ -53,6 +52,8 @@ export interface DigestsDivergence {
     readonly lines: number;
     readonly cause: ShiftCause;
   } | null;
+  /** Whether the step before this one is known to be correct. */
+  readonly is_exact: boolean;
 }
 
 export interface DigestsComparison {
@@ -82,37 +83,27 @@ interface Line {
 
 export interface DigestsLimits {
   readonly lines: number;
-  readonly hashed_bytes: number;
+  /** Only a simulation hashes anything. */
+  readonly hashed_bytes?: number;
   /** Stops this many lines after the first wrong one, unless the digests may only be shifted. */
   readonly later_lines?: number;
 }
 
-const REQUEST_LIMITS: DigestsLimits = {
-  lines: LIMITS.digest_lines,
-  // Doubled, because each line is also compared with the previous step.
-  hashed_bytes: 2 * LIMITS.digest_bytes,
-};
-
-/** Describes a valid line, for error messages. */
-export const DIGEST_LINE_FORMAT = '"<step> <64 hex digits>"';
 const DECODER = new TextDecoder();
-/** A line is compared with the steps before and after it as well as its own. */
-const WINDOW_SIZE = 3;
 
 export function wholeRun({ steps }: Scenario): StepRange {
   return { from: 0, until: steps, stride: 1 };
 }
 
 /**
- * Compares streamed digests with the correct run. Chunks can have any size, and memory is bounded.
+ * Compares streamed digests with the expected ones. Chunks can have any size, and memory is bounded.
  * Throws a Problem for the first line that is invalid or exceeds a limit. The caller must always
  * call {@link end}.
  */
 export class DigestsComparator {
-  private readonly scenario: Scenario;
   private readonly limits: DigestsLimits;
   private readonly part: StepRange;
-  private readonly digests: DigestWindow;
+  private readonly digests: ExpectedDigests;
   private readonly submitted: SubmittedLines;
   private first: number | null = null;
   private last: number | null = null;
@@ -122,7 +113,7 @@ export class DigestsComparator {
   private extra = 0;
   private divergence: Omit<
     DigestsDivergence,
-    "differing_lines" | "agrees_again" | "last_differing_step" | "shift"
+    "differing_lines" | "agrees_again" | "last_differing_step" | "shift" | "is_exact"
   > | null = null;
   private differing = 0;
   private lastDiffering = 0;
@@ -141,22 +132,19 @@ export class DigestsComparator {
 
   /** `part` is the range of steps that the digests must cover. */
   constructor(
-    scenario: Scenario,
+    digests: ExpectedDigests,
     part: StepRange,
-    limits: DigestsLimits = REQUEST_LIMITS,
-    runContext?: RunContext,
+    limits: DigestsLimits = { lines: LIMITS.digest_lines },
     isExact = false,
   ) {
-    const { digest_line_bytes } = LIMITS;
     const take = (line: Uint8Array): Promise<void> => this.take(line);
-    this.submitted = new SubmittedLines(digest_line_bytes, DIGEST_LINE_FORMAT, take, isExact);
-    this.scenario = scenario;
+    this.submitted = new SubmittedLines(digests.maxLineBytes, digests.lineFormat, take, isExact);
+    this.digests = digests;
     this.part = part;
     this.stride = part.stride;
     // Only digests of the whole run can show whether the program counts from 1.
-    this.isNumberedFromOne = part.from === 0 && part.stride === 1 && part.until === scenario.steps;
+    this.isNumberedFromOne = part.from === 0 && part.stride === 1 && part.until === digests.steps;
     this.limits = limits;
-    this.digests = new DigestWindow(scenario.start(), limits.hashed_bytes, runContext);
   }
 
   /** Compares the next chunk. The caller may reuse its buffer afterwards. */
@@ -187,6 +175,9 @@ export class DigestsComparator {
         agrees_again: this.agreesAgain,
         last_differing_step: this.lastDiffering,
         shift: this.shift(),
+        is_exact:
+          this.divergence.step === this.digests.first ||
+          this.divergence.step - 1 === this.divergence.last_agreeing_step,
       },
     };
   }
@@ -209,7 +200,7 @@ export class DigestsComparator {
    */
   private shift(): DigestsDivergence["shift"] {
     const lines = this.lines - (this.divergence as { line: number }).line + 1;
-    if (this.isNumberedFromOne && this.last === this.scenario.steps) {
+    if (this.isNumberedFromOne && this.last === this.digests.steps) {
       return { steps: -1, lines, cause: "numbering" };
     }
     if (this.differing < 2 || !(this.isEarlier || this.isLater)) return null;
@@ -250,7 +241,7 @@ export class DigestsComparator {
 
   private parse(text: string): Line {
     const { submitted, count } = this;
-    const line = parseHashLine(text);
+    const line = this.digests.parse(text);
     if (line === null) {
       throw submitted.malformed(`is ${JSON.stringify(ascii(utf8Bytes(text)).slice(0, 80))}`);
     }
@@ -258,21 +249,22 @@ export class DigestsComparator {
     const expected = this.expectedStep();
     if (expected === null || line.step === expected) return line;
     if (count === 2 && line.step > expected) return line;
-    const { step_name } = this.scenario.lab;
+    const { stepName } = this.digests;
     const wanted =
-      count === 2 ? `${withArticle(step_name)} after ${this.last}` : `${step_name} ${expected}`;
-    throw submitted.malformed(`is for ${step_name} ${line.step}`, wanted);
+      count === 2 ? `${withArticle(stepName)} after ${this.last}` : `${stepName} ${expected}`;
+    throw submitted.malformed(`is for ${stepName} ${line.step}`, wanted);
   }
 
   /** Rejects a line whose step is before the requested range or off its stride. */
   private requirePart(step: number): void {
     const { from, stride } = this.part;
     if (step >= from && (step - from) % stride === 0) return;
-    const { step_name } = this.scenario.lab;
+    const { stepName } = this.digests;
     const every = stride === 1 ? "or later" : `plus a multiple of ${stride}`;
+    const why = from === this.digests.first && step < from ? "as recorded" : "to match the query";
     throw this.submitted.malformed(
-      `is for ${step_name} ${step}`,
-      `${step_name} ${from} ${every}, to match the query`,
+      `is for ${stepName} ${step}`,
+      `${stepName} ${from} ${every}, ${why}`,
     );
   }
 
@@ -288,7 +280,7 @@ export class DigestsComparator {
     const { count } = this;
     if (count === 2) this.stride = line.step - (this.first as number);
     this.first ??= line.step;
-    this.isNumberedFromOne &&= line.step === count && line.step <= this.scenario.steps;
+    this.isNumberedFromOne &&= line.step === count && line.step <= this.digests.steps;
     if (line.step >= this.part.until) {
       this.extra++;
       this.last = line.step;
@@ -334,39 +326,7 @@ export class DigestsComparator {
   private async comparePending(): Promise<void> {
     const { pending } = this;
     this.pending = null;
-    if (pending === null || pending.step + 1 >= this.scenario.steps) return;
+    if (pending === null || pending.step + 1 >= this.digests.steps) return;
     if (pending.sha256 !== (await this.digests.of(pending.step + 1))) this.isLater = false;
-  }
-}
-
-/** The last few digests of a run that only moves forward. */
-class DigestWindow {
-  private readonly hashes: StateHashes;
-  private readonly buffered = new Map<number, string>();
-
-  constructor(run: Run, byteLimit: number, runContext: RunContext | undefined) {
-    this.hashes = new StateHashes(run, {
-      runContext,
-      bytesOf: (state) => state.digestInput(),
-      limit: {
-        bytes: byteLimit,
-        remedyAt: () => ({ expected: "fewer steps, or every n-th line" }),
-      },
-    });
-  }
-
-  /** The digest after `step` (-1 is the initial state). Only the last few can be revisited. */
-  async of(step: number): Promise<string> {
-    const known = this.buffered.get(step);
-    if (known !== undefined) return known;
-    const digest = await this.hashes.after(step);
-    this.buffered.set(step, digest);
-    if (this.buffered.size > WINDOW_SIZE)
-      this.buffered.delete(this.buffered.keys().next().value as number);
-    return digest;
-  }
-
-  end(): void {
-    this.hashes.end();
   }
 }

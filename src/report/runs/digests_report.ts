@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { plural } from "../../base/text/plural.ts";
 import type { DigestsFindings } from "../../diagnose/check/check_digests.ts";
-import type { ShiftCause } from "../../diagnose/digests/digests_comparator.ts";
+import type { DigestsComparison, ShiftCause } from "../../diagnose/digests/digests_comparator.ts";
 import type { StepRange } from "../../labs/digests/digests.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { courseMarkOfState } from "../../labs/parts/course.ts";
@@ -74,7 +74,7 @@ export const digestsReportSchema = z
         last_agreeing_step: step.nullable(),
         differing_lines: z.int().min(1),
         agrees_again: step.nullable().describe("The first later tick that is correct again"),
-        last_differing_step: step.optional().describe("The last wrong tick. Built-in labs only"),
+        last_differing_step: step.optional().describe("The last wrong tick"),
         shift: z
           .strictObject({
             steps: z
@@ -120,11 +120,11 @@ export type DigestsReport = z.infer<typeof digestsReportSchema>;
 
 /** Builds the report on a program's digests. `origin` is the oracle's URL; null for a local run. */
 export function digestsReport(
-  { scenario, part, comparison, is_exact, account, diagnosis }: DigestsFindings,
+  { scenario, part, comparison, account, diagnosis }: DigestsFindings,
   versions: Versions,
   origin: string | null,
 ): DigestsReport {
-  const { divergence, verdict, ...listing } = comparison;
+  const { divergence } = comparison;
   // If the last state is wrong, judge by that state: after a heal the course specifies it, whatever
   // happened earlier.
   const endsWrong = divergence?.last_differing_step === scenario.steps - 1;
@@ -135,17 +135,10 @@ export function digestsReport(
   const url = `${origin}/v1/labs/${scenario.lab.id}/digests/verify?${query}`;
   return {
     schema_version: SCHEMA_VERSION,
-    verdict,
+    ...comparisonFields(comparison, part),
     ...subjectDocument(scenario),
     ...(divergence?.shift?.cause !== "numbering" && marks),
     steps: scenario.steps,
-    part: { from: part.from, until: part.until, stride: part.stride },
-    listing,
-    first_divergence: divergence && {
-      ...divergence,
-      is_exact,
-      shift: divergence.shift && { ...divergence.shift, from: divergence.step },
-    },
     account: account && stepSummaryDocument(account),
     diagnosis: diagnosis && diagnosisDocument(scenario.lab, diagnosis),
     versions,
@@ -153,6 +146,22 @@ export function digestsReport(
       ...(origin !== null && { origin }),
       program: `${scenario.command} --digests${partFilter(scenario, part)} > digests.txt`,
       curl: origin === null ? null : postCommand("digests.txt", url),
+    },
+  };
+}
+
+/** The fields that are the same for simulated and recorded digests. */
+export function comparisonFields(
+  { divergence, verdict, ...listing }: DigestsComparison,
+  { from, until, stride }: StepRange,
+): Pick<DigestsReport, "verdict" | "part" | "listing" | "first_divergence"> {
+  return {
+    verdict,
+    part: { from, until, stride },
+    listing,
+    first_divergence: divergence && {
+      ...divergence,
+      shift: divergence.shift && { ...divergence.shift, from: divergence.step },
     },
   };
 }

@@ -2,6 +2,7 @@ import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { checkDigests } from "../../../src/diagnose/check/check_digests.ts";
 import { DigestsComparator, wholeRun } from "../../../src/diagnose/digests/digests_comparator.ts";
+import { simulatedDigests } from "../../../src/diagnose/digests/expected_digests.ts";
 import { computeDigests, type StepRange } from "../../../src/labs/digests/digests.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import type { Scenario } from "../../../src/labs/lab.ts";
@@ -36,7 +37,10 @@ async function compare(
   part: Partial<StepRange> = {},
   cuts: readonly number[] = [],
 ) {
-  const comparator = new DigestsComparator(scenario, { ...wholeRun(scenario), ...part });
+  const comparator = new DigestsComparator(simulatedDigests(scenario), {
+    ...wholeRun(scenario),
+    ...part,
+  });
   const bytes = new TextEncoder().encode(text);
   const places = [
     0,
@@ -179,6 +183,7 @@ describe("a digest list with a wrong line", () => {
     expect(divergence).toEqual({
       step: wrong,
       line: wrong + 1,
+      is_exact: true,
       last_differing_step: wrong,
       expected_sha256: OF_D[wrong],
       actual_sha256: NOBODY,
@@ -333,14 +338,13 @@ describe("an invalid digest list is rejected with the line's number", () => {
   });
 
   test("too many lines are rejected", async () => {
-    const limits = { lines: 10, hashed_bytes: 1_000_000 };
-    const comparator = new DigestsComparator(D, wholeRun(D), limits);
+    const comparator = new DigestsComparator(simulatedDigests(D), wholeRun(D), { lines: 10 });
     const bytes = new TextEncoder().encode(digestText(OF_D, 0, 11));
     await expect(comparator.push(bytes)).rejects.toThrow("more than 10 lines");
   });
 
   test("too many bytes to hash are rejected", async () => {
-    const comparator = new DigestsComparator(D, wholeRun(D), { lines: 1000, hashed_bytes: 1000 });
+    const comparator = new DigestsComparator(simulatedDigests(D, 1000), wholeRun(D));
     const bytes = new TextEncoder().encode(digestText(OF_D));
     await expect(comparator.push(bytes)).rejects.toMatchObject({ code: "work-limit-exceeded" });
   });
