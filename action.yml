@@ -51,6 +51,9 @@ inputs:
   timeout:
     description: "The time limit for each run of the program, in seconds."
     default: "60"
+  jobs:
+    description: "How many runs of the program may happen at once. By default, one per core. Set to 1 if your program writes to a fixed file."
+    default: ""
   working-directory:
     description: "The folder in which the program runs. Paths are relative to it."
     default: .
@@ -97,4 +100,5 @@ runs:
         ASSAY_INTEGRITY: ${{ inputs.integrity }}
         ASSAY_ENDPOINT: ${{ inputs.endpoint }}
         ASSAY_TIMEOUT: ${{ inputs.timeout }}
+        ASSAY_JOBS: ${{ inputs.jobs }}
         ASSAY_WORKING_DIRECTORY: ${{ inputs.working-directory }}

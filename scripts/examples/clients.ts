@@ -4,7 +4,7 @@ import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { shellWord } from "../../src/base/text/shell_word.ts";
 import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { findLab } from "../../src/labs/index.ts";
@@ -86,7 +86,7 @@ export async function examineClients(
 /** One run of a client. It must pass, unless `failure` lists what it must print when it fails. */
 interface Trial {
   readonly title: string;
-  readonly env: { readonly ORACLE: string; readonly PROGRAM: string; readonly LAB?: string };
+  readonly env: Readonly<Record<string, string>>;
   readonly failure?: readonly string[];
 }
 
@@ -107,14 +107,20 @@ async function prepareTrials(folder: string, origin: string, broken: string): Pr
   writeFileSync(exitsWithError, `#!/bin/sh\n${shellWord(env.PROGRAM)} "$@"\nexit 3\n`, {
     mode: 0o755,
   });
-  const failing = (title: string, changes: Partial<Trial["env"]>, ...failure: string[]): Trial => ({
+  const failing = (title: string, changes: Trial["env"], ...failure: string[]): Trial => ({
     title,
     env: { ...env, ...changes },
     failure,
   });
+  const PATH = `${dirname(env.PROGRAM)}:${BUILD_ENVIRONMENT["PATH"]}`;
   const brokenAt = (fault: string) => ({ ORACLE: `${broken}/${fault}` });
   return [
     { title: "a correct port", env },
+    { title: "a PROGRAM of two words", env: { ...env, PROGRAM: "env zabctl", PATH } },
+    {
+      title: "a proxy",
+      env: { ...env, http_proxy: broken, HTTPS_PROXY: broken, NO_PROXY: "", no_proxy: "" },
+    },
     failing(
       "a buggy port",
       { PROGRAM: buggy },
@@ -195,7 +201,7 @@ async function buildClient(language: Language, folder: string): Promise<string |
   return null;
 }
 
-function runShell(command: string, cwd: string, settings: Partial<Trial["env"]> = {}) {
+function runShell(command: string, cwd: string, settings: Trial["env"] = {}) {
   const env = { ...BUILD_ENVIRONMENT, LAB: undefined, NO_PROXY: "127.0.0.1", ...settings };
   return new Promise<{ hasFailed: boolean; printed: string }>((resolve) => {
     exec(`exec 2>&1; ${command}`, { cwd, env }, (error, printed) => {

@@ -185,13 +185,14 @@ describe.concurrent("exam.sh", () => {
     const settings = { ASSAY: ` ${file}\n`, LAB: "zab\r\n", SUITE: "published\n", TIMEOUT: "1\n" };
     const env = { ...COMPILE_CACHE_ENV, ...STRICT_NPM, ...settings };
     const lists = { PROGRAM: "true", REQUIRE: "dump\ndigests\n", WITHOUT: "outage\ndigests\n" };
-    const [conflict, slow] = await Promise.all(
-      [lists, { PROGRAM: "sleep 600; true\n" }].map((more) =>
-        run("sh", [script], { cwd, env: { ...env, ...more } }),
+    const [conflict, slow, jobs] = await Promise.all(
+      [lists, { PROGRAM: "sleep 600; true\n" }, { PROGRAM: "true", ASSAY_JOBS: "none\n" }].map(
+        (more) => run("sh", [script], { cwd, env: { ...env, ...more } }),
       ),
     );
     expect(conflict.stderr).toContain("can't both require digests and leave it out");
     expect(slow.stdout).toContain("didn't finish within 1 s");
+    expect(jobs.stderr).toMatch(/--jobs.*none/);
   });
 
   testRows<[string, NodeJS.Signals, string]>(2, [

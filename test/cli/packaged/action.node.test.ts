@@ -181,6 +181,7 @@ describe.concurrent("scripts/action.sh", () => {
       require: "hash\ndump",
       without: "digests,\nevents",
       timeout: "60",
+      jobs: "1",
       "known-failing": "",
       package: "",
       endpoint: "",
@@ -189,6 +190,11 @@ describe.concurrent("scripts/action.sh", () => {
     const inputs = Object.entries(blocks).map(([name, value]) => [name, `${value}\n`]);
     const { code, log } = await act(Object.fromEntries(inputs));
     expect([code, log]).toEqual([1, expect.stringMatching(/rust.*go/)]);
+  });
+
+  test("passes on the number of jobs", async () => {
+    const { code, log } = await act({ program: RIGHT, scenario: "D", jobs: "none" });
+    expect([code, log]).toEqual([2, expect.stringMatching(/--jobs.*none/)]);
   });
 
   testRows<[string, string, number, string, string, RegExp[]]>(1, [

@@ -1,5 +1,6 @@
 // Run with: PROGRAM=/path/to/zabctl go test -count=1
-package oracle
+// If your program has no --dump, remove that flag: the oracle also accepts the hash that it prints.
+package main
 
 import (
 	"bytes"
@@ -9,13 +10,18 @@ import (
 	"net/http"
 	"os"
 	"os/exec"
+	"slices"
 	"strings"
 	"testing"
 )
 
 // REPLACE THIS to call your simulation directly. It returns the dump for one scenario's flags.
 func dumpOf(flags []string) ([]byte, error) {
-	program := exec.Command(cmp.Or(os.Getenv("PROGRAM"), "./zabctl"), append(flags, "--dump")...)
+	words := []string{cmp.Or(os.Getenv("PROGRAM"), "./zabctl")}
+	if _, err := os.Stat(words[0]); err != nil { // Not a file, so maybe "./clusterctl workload".
+		words = strings.Fields(words[0])
+	}
+	program := exec.Command(words[0], slices.Concat(words[1:], flags, []string{"--dump"})...)
 	program.Stderr = os.Stderr
 	return program.Output()
 }
@@ -38,7 +44,8 @@ func TestPublishedSuite(t *testing.T) {
 
 	var body bytes.Buffer
 	form := multipart.NewWriter(&body)
-	for line := range strings.Lines(textOf(client.Get(suite + "?format=text"))) {
+	scenarios := textOf(client.Get(suite + "?format=text"))
+	for _, line := range strings.FieldsFunc(scenarios, func(c rune) bool { return c == '\n' }) {
 		columns := strings.Split(strings.TrimSpace(line), "\t") // flags, size, hash, id
 		if len(columns) != 4 {
 			t.Fatalf("not a scenario: %q", line)

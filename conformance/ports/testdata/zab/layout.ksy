@@ -17,7 +17,7 @@ types:
     seq:
       - id: epoch
         type: u4
-        -assay-culprit: A new leader must reset its counter to 0, so that the first proposal of an epoch has counter 1. Also check the epoch that propose() uses, the encoding, and that last_zxid comes from the last transaction.
+        -assay-culprit: Check the epoch that propose() uses, the encoding, and that last_zxid comes from the last transaction.
       - id: counter
         type: u4
         -assay-culprit: A new leader must reset its counter to 0, so that the first proposal of an epoch has counter 1. Also check the epoch that propose() uses, the encoding, and that last_zxid comes from the last transaction.
