@@ -108,6 +108,7 @@ export function suggestPublishedExam(exam: Exam): SuggestedStep | null {
   return {
     text: "The ports agree on a wrong published hash. Test one of them alone to look for the bug:",
     command: examCommand(exam, [port.command], "published"),
+    note: "If you changed the simulation on purpose, export the lab and record your own hashes: see docs/own_labs.md#modify-a-built-in-lab.",
   };
 }
 

@@ -27,6 +27,7 @@ import {
   markStalledRuns,
   rebuildOneFailure,
 } from "../cause/exam_dump_facts.ts";
+import { narrowAdvice } from "../cause/narrow_advice.ts";
 import { withWrongKind } from "../cause/wrong_kind.ts";
 import type { Case, Exam } from "../exam.ts";
 import type { Capabilities } from "../executions/capabilities.ts";
@@ -124,6 +125,7 @@ export async function explainSuite(
   if (diagnoses && dumped.length === 0)
     await rebuildOneFailure(results, explanation, diagnosis?.findings ?? [], context);
   await markStalledRuns(results, context);
+  narrowAdvice(results);
   return withWrongKind(explanation, results, context.expectedOf);
 }
 

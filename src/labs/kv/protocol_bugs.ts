@@ -20,13 +20,13 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
   },
   {
     id: "generator-mix-first",
-    title: "The generator mixes before it adds, instead of after",
+    title: "The generator's sequence starts one step early",
     description:
       "next() returns mix(state) and adds gamma afterwards: the first output is mix(seed) instead of mix(seed + gamma), which is splitmix64(seed).",
     effect: `The random sequence is shifted by one, so every operation differs. ${STAYS_SAFE}`,
     cause: "The state is returned before it advances, like i++.",
     runbook: "key-set",
-    fix: "state = state + gamma, then return mix(state): the i-th output is splitmix64(seed + i * gamma).",
+    fix: "The state starts at seed. Each draw sets state = state + gamma, then returns mix(state): the i-th output is splitmix64(seed + i * gamma).",
     variants: correctExcept({ generatorAddsFirst: false }),
   },
   {
@@ -78,7 +78,7 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
       "The last write is never applied, although a quorum has it, and commit_index is one too low.",
     cause: "The commit travels with the next message, as in Raft's AppendEntries.",
     runbook: "commit-count",
-    fix: "When a quorum has acknowledged an entry, commit_to(entry.idx) in the same proposal.",
+    fix: "When a quorum has acknowledged an entry, commit_to(entry.idx) in the same proposal. The loop in commit_to must include that entry.",
     variants: correctExcept({ commitsOwnEntry: false }),
   },
   {
@@ -89,7 +89,7 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
       "The snapshot's keys and values are correct, but it doesn't record how many entries they reflect.",
     cause: "Entries are applied when they arrive, but not counted.",
     runbook: "commit_index",
-    fix: "Count the entries as they are applied.",
+    fix: "Count the entries as they are applied, and write that count in the snapshot.",
     variants: correctExcept({ snapshotShowsCommit: false }),
   },
   {
@@ -131,7 +131,7 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
       "The followers that were cut off are still behind when heal() returns. Only the next proposal repairs them.",
     cause: "heal() only clears the set of partitioned replicas.",
     runbook: "followers",
-    fix: "Replay every follower that was cut off.",
+    fix: "Replay every follower that was cut off, and don't clear the set of those followers before the loop reads it.",
     variants: correctExcept({ healReplays: false }),
     auto_flags: HEAL_FLAGS,
   },
@@ -160,13 +160,13 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
   },
   {
     id: "nothing-proposed",
-    title: "Nothing is committed, for example because an assert around propose() was stripped",
+    title: "Nothing is committed",
     description: "No operation commits, as if the workload never called propose().",
     effect: "Every snapshot is the initial state: commit_index is 0, and there are no keys.",
     skips_run: true,
     cause: "C and C++ with -DNDEBUG, and Python with -O, remove an assert and the call in it.",
     runbook: "commit_index",
-    fix: "Check that propose() is called, and that it appends and commits its entry. A release build strips a call inside assert(), so write bool ok = c.propose(...) and then check ok.",
+    fix: "Check that propose() is called, and that it appends and commits its entry, the first with idx 1. A release build strips a call inside assert(), so write bool ok = c.propose(...) and then check ok.",
     variants: correctExcept({ callsPropose: false }),
   },
   {
@@ -176,7 +176,7 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     unsafe: "deleted keys can still be read, and live_keys is too high.",
     cause: "The state machine only handles Put, or it deletes from a copy of the map.",
     runbook: "key-set",
-    fix: "Remove the key from the map when a Del is applied.",
+    fix: "Store the key in a Del's log entry, and remove it from the map when the Del is applied.",
     variants: correctExcept({ delRemovesKey: false }),
   },
   {

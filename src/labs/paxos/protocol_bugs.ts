@@ -146,7 +146,7 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     unsafe: "slots that were decided without the new leader get another value.",
     cause: "The accepts in a Promise are ignored.",
     runbook: "accept-value",
-    fix: "For each slot, take the value with the highest ballot in the promises.",
+    fix: "Send all of the node's accepts in its Promise. For each slot, take the value with the highest ballot in the promises.",
     variants: correctExcept({ recovers: "own" }),
   },
   {
@@ -169,7 +169,7 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     unsafe: "a value with a lower ballot can replace a decided one.",
     cause: "putIfAbsent, setdefault or or_insert: ballots are not compared.",
     runbook: "accept-value",
-    fix: "Replace the collected value of a slot if the promise has a higher ballot for it.",
+    fix: "Send each value's ballot in the Promise. Replace the collected value of a slot if the promise has a higher ballot for it.",
     variants: correctExcept({ recovers: "first" }),
   },
   {
@@ -368,7 +368,7 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     effect: "A node that lost a Decided never learns that slot.",
     cause: "The course assumes that Decided always arrives.",
     runbook: "learned_len",
-    fix: "On a Heartbeat with d above first_unlearned, send CatchUp{first_unlearned}.",
+    fix: "Send the leader's first_unlearned as d in each Heartbeat. On receiving d above first_unlearned, send CatchUp{first_unlearned}.",
     variants: correctExcept({ laggardCatchesUp: false }),
   },
   {
@@ -396,13 +396,13 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
   },
   {
     id: "nack-ignored",
-    title: "Nack is ignored",
+    title: "A Nack has no effect",
     description: "Nack changes nothing.",
     effect:
       "A deposed leader continues to send proposals that are rejected, and a rejected candidate doesn't learn which ballot to beat.",
     cause: "An empty handler.",
     runbook: "role",
-    fix: "On a Nack of my_ballot, raise the promised ballot, become a Follower and reset the timer.",
+    fix: "Send the rejected ballot in the Nack. On a Nack of my_ballot, raise the promised ballot, become a Follower and reset the timer.",
     variants: correctExcept({ nackStepsDown: false }),
   },
   {

@@ -168,13 +168,13 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
   },
   {
     id: "refusals-counted",
-    title: "A candidate counts rejections as votes",
+    title: "A rejected vote still counts for the candidate",
     description: "RequestVoteReply adds its sender to votes even if the vote isn't granted.",
     unsafe:
       "two leaders can be elected in a term, and a candidate can win without the committed entries.",
     cause: "The handler checks the role and the term, but never reads granted.",
     runbook: "role",
-    fix: "Ignore a RequestVoteReply unless granted is true.",
+    fix: "Reply with granted = false when rejecting a vote, and ignore a RequestVoteReply unless granted is true.",
     variants: correctExcept({ refusalsCount: true }),
   },
   {
@@ -296,13 +296,13 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
   },
   {
     id: "commit-excludes-leader",
-    title: "The leader does not count itself",
+    title: "A commit needs one replica too many",
     description: "advance_commit only counts the peers, not the leader itself.",
     effect:
       "A commit needs one more follower, so a bare majority commits nothing, and neither does a single node.",
     cause: "match_index has no entry for the leader itself.",
     runbook: "commit_index",
-    fix: "Count the leader too: 1 + |{peer p : match_index[p] >= N}| >= quorum.",
+    fix: "Count the leader too, and compare with >=, not >: 1 + |{peer p : match_index[p] >= N}| >= quorum.",
     variants: correctExcept({ leaderCountsItself: false }),
   },
   {
@@ -323,7 +323,7 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     effect: "Followers only commit when new entries arrive, so they never commit the last one.",
     cause: "Heartbeats have a separate handler, which only resets the timer.",
     runbook: "commit_index",
-    fix: "Set commit_index = max(commit_index, min(commit, prev_index + number of entries)) on every accepted AppendEntries.",
+    fix: "Send the leader's commit_index in heartbeats too. Set commit_index = max(commit_index, min(commit, prev_index + number of entries)) on every accepted AppendEntries.",
     variants: correctExcept({ emptyAppendCommits: false }),
   },
   {
@@ -473,13 +473,13 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
   },
   {
     id: "own-vote-not-counted",
-    title: "A candidate does not count its own vote",
+    title: "An election needs one vote too many",
     description: "start_election empties votes, but doesn't add the node's own id.",
     effect:
       "An election needs one more vote, so a bare majority elects no leader, and neither does a single node.",
     cause: "Votes are only counted when a reply arrives, and a node sends itself no request.",
     runbook: "role",
-    fix: "In start_election, set votes = {id}.",
+    fix: "In start_election, set votes = {id}. Compare the number of votes with the quorum by >=, not >.",
     variants: correctExcept({ ownVoteCounts: false }),
   },
   {

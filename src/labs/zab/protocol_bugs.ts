@@ -103,13 +103,13 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
   {
     id: "ahead-ignored",
     course: "open",
-    title: "The leader ignores followers that are ahead",
+    title: "A new leader continues although a follower is ahead",
     description: "On AckEpoch, a leader in discovery continues although the follower is ahead.",
     unsafe:
       "the leader overwrites the follower's newer history, and can erase committed transactions.",
     cause: "The leader's check seemed redundant.",
     runbook: "role",
-    fix: "On AckEpoch before the end of discovery, call start_election if (ce, z) is higher than the leader's (current_epoch, last_zxid).",
+    fix: "Send the follower's (current_epoch, last_zxid) in AckEpoch. On receiving it before the end of discovery, call start_election if that is higher than the leader's.",
     variants: correctExcept({ leaderYieldsToAhead: false }),
   },
   {
@@ -238,13 +238,13 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
   },
   {
     id: "commit-quorum-excludes-self",
-    title: "The leader does not count itself",
+    title: "A commit needs one acknowledgement too many",
     description: "try_commit only counts the acknowledgements, not the leader itself.",
     effect:
       "A commit needs one more acknowledgement, so a bare majority commits nothing, and neither does a single node.",
     cause: "The leader's map of acknowledgements doesn't contain the leader itself.",
     runbook: "last_committed",
-    fix: "Count the leader too: 1 + |{p : acked[p] >= z}| >= quorum.",
+    fix: "Count the leader too, and compare with >=, not >: 1 + |{p : acked[p] >= z}| >= quorum.",
     variants: correctExcept({ leaderCountsItself: false }),
   },
   {
@@ -259,12 +259,12 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
   },
   {
     id: "follower-ignores-commit",
-    title: "Followers ignore Commit",
+    title: "A Commit message commits nothing",
     description: "Commit only resets the election timer.",
     effect: "Followers commit late: only with the next heartbeat.",
     cause: "An empty handler that isn't noticed because of the heartbeats.",
     runbook: "last_committed",
-    fix: "Call advance_commit(z) on Commit.",
+    fix: "Send the committed zxid z in Commit, and call advance_commit(z) on receiving it.",
     variants: correctExcept({ commitAdvances: false }),
   },
   {
@@ -275,7 +275,7 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     effect: "A follower that lost a Commit stays behind until the next one.",
     cause: "Commits were assumed to always arrive.",
     runbook: "last_committed",
-    fix: "Call advance_commit(done) on Heartbeat.",
+    fix: "Send the leader's last_committed as done in each Heartbeat, and call advance_commit(done) on receiving it.",
     variants: correctExcept({ heartbeatAdvancesCommit: false }),
   },
   {
@@ -298,7 +298,7 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     effect: "A follower that lost the last proposal stays behind.",
     cause: "Proposals were assumed to always arrive.",
     runbook: "history_len",
-    fix: "On a Heartbeat with z > last_zxid, set synced = false and send AckEpoch to ask for the history.",
+    fix: "Send the leader's last_zxid as z in each Heartbeat. On receiving z > last_zxid, set synced = false and send AckEpoch to ask for the history.",
     variants: correctExcept({ heartbeatResyncs: false }),
   },
   {

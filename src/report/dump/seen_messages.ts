@@ -15,7 +15,7 @@ export function describeSizes({ expected, actual }: Report): string | null {
 export function describeOtherLeader({ first_divergence: first }: Report): string | null {
   if (first?.other_leader === undefined) return null;
   const { actual, expected } = first.other_leader;
-  return `Only the leader differs: it is node ${actual}, expected node ${expected}. Check that each broadcast goes to the peers in ascending id order. Any other change in order or timing can also elect a different node.`;
+  return `Only the leader differs: it is node ${actual}, expected node ${expected}. Any change in timing or order can elect a different node. Check splitmix64 and what goes into each delay and timer, and then that each broadcast goes to the peers in ascending id order.`;
 }
 
 /**

@@ -14,6 +14,7 @@ import {
   type ScenarioOutcome,
 } from "../../../exam/cause/choose_cause.ts";
 import { markStalledRuns, rebuildOneFailure } from "../../../exam/cause/exam_dump_facts.ts";
+import { narrowAdvice } from "../../../exam/cause/narrow_advice.ts";
 import { withWrongKind } from "../../../exam/cause/wrong_kind.ts";
 import { type WrongRun, wrongRunOfCase } from "../../../exam/divergence/wrong_runs.ts";
 import type { Exam } from "../../../exam/exam.ts";
@@ -91,6 +92,7 @@ export async function applyCause(
     rebuildOneFailure(outcomes, fields, cause.diagnosis?.findings ?? [], context),
   );
   await markStalledRuns(outcomes, context);
+  narrowAdvice(outcomes);
   return withWrongKind(fields, outcomes, context.expectedOf);
 }
 
