@@ -232,6 +232,8 @@ find_tools() {
   hasher=(sha256sum)
   type sha256sum &>/dev/null || hasher=(shasum -a 256)
   type "${hasher[0]}" &>/dev/null || fail 'sha256sum and shasum are missing; install one of them'
+  has_base64=
+  base64 -d </dev/null &>/dev/null && has_base64=yes
 }
 
 # quote WORD: prints the word, quoted for a shell.
@@ -878,9 +880,37 @@ read_instructions() {
   done <"$work/answer"
 }
 
-# fetch_input NAME PATH: sets `input` for the following runs.
+# fetch_batch PATH...: sets `batch` to some of these inputs in quoted base64, with null for any that
+# the oracle left out. Each PATH is percent-encoded.
+fetch_batch() {
+  local IFS=$'\n' path paths=
+  for path; do
+    # Escape backslashes, quotes and control characters for JSON.
+    path=${path#*&path=}
+    path=${path//%5C/%5Cu005c} && path=${path//%22/%5Cu0022}
+    path=${path//%0/%5Cu000} && path=${path//%1/%5Cu001}
+    paths+=",\"${path//%/\\x}\""
+  done
+  printf '{"paths":[%b]}' "${paths#,}" >"$work/paths"
+  batch=()
+  if ask application/json "${1%%&*}" "$work/batch" --data-binary "@$work/paths"; then
+    # shellcheck disable=SC2207 # Globbing is off.
+    batch=($(LC_ALL=C grep -o -E '"[A-Za-z0-9+/=]*"|null' "$work/batch"))
+  fi
+  [ "${batch[0]:-}" = '"files"' ] || batch=(files "${@/*/null}")
+  taken=1
+}
+
+# fetch_input NAME PATH: sets `input` for the following runs. An oracle limits the rate of requests,
+# so small inputs come in batches.
 fetch_input() {
+  local text=null LC_ALL=C
   input=$work/inputs/$1
+  if [ -n "$has_base64" ]; then
+    ((taken < ${#batch[@]})) || fetch_batch "${inputs[@]:fetched:32}"
+    text=${batch[taken]:-null} taken=$((taken + 1)) fetched=$((fetched + 1))
+  fi
+  [ "$text" != null ] && base64 -d <<<"${text:1:${#text}-2}" >"$input" 2>/dev/null && return
   ask application/octet-stream "$2" "$input" || fail "$(describe_answer "$input")"
 }
 
@@ -900,11 +930,12 @@ compare() {
 # Carries out the oracle's instructions, and sets `posted` to the files for the next request.
 follow_instructions() {
   local line words instructions input=/dev/null started=0 planned=0 unhashed=()
-  local has_arguments='' has_hung=''
+  local has_arguments='' has_hung='' inputs=() fetched=0 batch=() taken=0
   read_instructions
   for line in "${instructions[@]}"; do
     [[ $line != 'run '* ]] || planned=$((planned + 1))
     [[ $line != 'run '*' :'* ]] || has_arguments=yes
+    [[ $line != 'input '* ]] || inputs+=("${line##* }")
   done
   [ -z "$has_arguments" ] || check_takes_arguments
   accept_job

@@ -28,6 +28,7 @@ import {
   UNFINISHED,
 } from "./lab_files.ts";
 import { loadLayout } from "./load_layout.ts";
+import { findNamedFiles, type NamedFiles } from "./printed_files.ts";
 
 export const CASES_FILE = "cases.tsv";
 
@@ -46,6 +47,8 @@ export interface CustomLab extends FoundCases {
   readonly hasInputs: boolean;
   /** Whether the cases are inside a suite's files. */
   readonly isSplit: boolean;
+  /** The files that the cases name, which no printed command may overwrite. */
+  readonly namedFiles: NamedFiles;
   /** The comparison options in `lab.yaml`, except the layout. */
   readonly options: CompareOptions;
   /** Whether the lab's programs print only hashes, in which case the layout is unused. */
@@ -108,12 +111,11 @@ export async function openCustomLab(
   const schema = proto && (await (await import("./load_proto.ts")).loadProto(files, proto));
   const options = { ...others, ...(schema && { proto: schema }) };
   const layout_sha256 = loaded && (await textSha256(loaded.texts.join("\n")));
-  const ignored = [...(loaded === null ? [] : ignoredNames(loaded.layout)), ...ignoredBy(options)];
-  if (selected.cases.some(({ otherAnswers }) => otherAnswers)) ignored.push("the choice of answer");
-  if (selected.cases.some(({ lackingFields }) => lackingFields)) ignored.push("optional fields");
-  // Any option already lets the whitespace in JSON differ.
-  if (ignoredBy(options).length === 0 && selected.cases.some(hasBuiltJson))
-    ignored.push("whitespace");
+  const ignored = selected.whole?.ignored ?? [
+    ...(loaded === null ? [] : ignoredNames(loaded.layout)),
+    ...ignoredBy(options),
+    ...ignoredByCases(selected.cases, options),
+  ];
   const wanted =
     declared ?? (labCases.cases.some(({ sha256 }) => sha256) ? { mayPrintHash: true } : {});
   // If any field is ignored, require the dump: fields can't be excluded from a hash.
@@ -150,6 +152,8 @@ export async function openCustomLab(
     ],
     hasInputs: patterns !== null,
     isSplit: patterns?.shape !== undefined,
+    // The pieces of a suite aren't files, so no command can overwrite them.
+    namedFiles: findNamedFiles([], patterns?.shape ? [] : all),
     pieces: selected.pieces,
     options,
     printsHash,
@@ -159,7 +163,7 @@ export async function openCustomLab(
     layout_sha256,
     ignored,
     manifest,
-    sha256: await chunkedTextSha256(jsonChunksOf(all, parts)),
+    sha256: selected.whole?.sha256 ?? (await chunkedTextSha256(jsonChunksOf(all, parts))),
     files: selected.pieces ? withPieces(files, selected.pieces) : files,
   };
 }
@@ -190,6 +194,16 @@ export function ignoredBy({ ignore = [], only = [], tolerance = [] }: CompareOpt
     ...ignore,
     ...(only.length > 0 ? [`all but ${only.join(", ")}`] : []),
     ...(tolerance.length > 0 ? ["floats"] : []),
+  ];
+}
+
+function ignoredByCases(cases: readonly CustomCase[], options: CompareOptions): string[] {
+  // Any option already lets the whitespace in JSON differ.
+  const hasWhitespace = ignoredBy(options).length === 0 && cases.some(hasBuiltJson);
+  return [
+    ...(cases.some(({ otherAnswers }) => otherAnswers) ? ["the choice of answer"] : []),
+    ...(cases.some(({ lackingFields }) => lackingFields) ? ["optional fields"] : []),
+    ...(hasWhitespace ? ["whitespace"] : []),
   ];
 }
 
@@ -296,6 +310,14 @@ export function expectationOf(
   if (isCurrent && known.sha256 === (sha256 ?? known.sha256)) return known;
   if (sha256 === undefined || ignored.length > 0) return undefined;
   return { sha256, size_bytes: null, digests_sha256: null };
+}
+
+/** Lists the cases that have an expected dump or hash, as the web UI matches them with a paste. */
+export function previewCases(lab: CustomLab) {
+  return lab.cases.flatMap((testCase) => {
+    const sha256 = expectationOf(lab, testCase)?.sha256;
+    return sha256 ? { id: testCase.name, title: "", flags: testCase.flags, sha256 } : [];
+  });
 }
 
 /** Whether a case's input differs from the one that was recorded. */

@@ -91,6 +91,28 @@ function reorderedLab(name: string, length: number): string {
   );
 }
 
+/** `cat` passes this lab. Its large inputs fill a batch early, and the largest is too large for one. */
+const COPIES = Object.entries({
+  ...Object.fromEntries(Array.from({ length: 40 }, (_, i) => [`small${i}`, `${i}\n\n`])),
+  ...Object.fromEntries(
+    Array.from({ length: 10 }, (_, i) => [`large${i}`, `${i}`.repeat(250_000)]),
+  ),
+  largest: "x".repeat(300_000),
+  null: "null",
+  empty: "",
+  'a "b" é%20\\n': Uint8Array.of(0, 255, 13, 10),
+});
+const copies = writeLab(
+  'input: "*.in"\nexpected: "*.out"',
+  Object.fromEntries(
+    COPIES.flatMap(([name, content]) => [
+      [`${name}.in`, content],
+      [`${name}.out`, content],
+    ]),
+  ),
+  "copies",
+);
+
 const hashed = writeLab("output: hash", { "cases.tsv": "1\tone\n" }, "hashed");
 const HASHER = script(folder, "hash.sh", '[ $# = 1 ] || exit 2; printf %064d "$1"');
 const partial = writeLab(`${PATTERNS}\nskip: ok/empty.in`, FILES, "partial");
@@ -116,6 +138,7 @@ beforeAll(async () => {
       reorderedLab("many", MANY),
       reorderedLab("more", 3 * MANY),
       hashed,
+      copies,
       partial,
       writeLab(...SEVERAL_ANSWERS, "split"),
       writeLab(...SECTIONS, "sections"),
@@ -497,6 +520,28 @@ test.each(["", " {input}"])(
     });
   },
 );
+
+async function countInputRequests(change = {}) {
+  const counts = { batches: 0, single: 0 };
+  const ORACLE = await gateway((path) => {
+    if (path.includes("lab-files")) counts[path.includes("&path=") ? "single" : "batches"]++;
+    return undefined;
+  });
+  const { stdout } = await job({ ORACLE, LAB: "copies", PROGRAM: "cat", ...change });
+  expect(stdout).toEqual(totals(COPIES.length));
+  return counts;
+}
+
+test("the job fetches inputs in batches, and only a large one alone", async () => {
+  expect(await countInputRequests()).toEqual({ batches: 3, single: 1 });
+});
+
+test("without base64, the job fetches each input alone", async () => {
+  const broken = dirname(write(temporaryFolder(), "base64", "#!/bin/sh\nexit 127\n"));
+  chmodSync(join(broken, "base64"), 0o755);
+  const counts = await countInputRequests({ PATH: `${broken}:${process.env.PATH}` });
+  expect(counts).toEqual({ batches: 0, single: COPIES.length });
+});
 
 test("wrong rejections and acceptances fail the job", async () => {
   const { code, stdout } = await job({ LAB: "suite", PROGRAM: "grep -q no" });

@@ -14,7 +14,7 @@ import {
   readGoldenDump,
 } from "../../custom_labs/custom_lab.ts";
 import { LabFileError, type ServedLab } from "../../custom_labs/lab_files.ts";
-import { chooseFileName, findNamedFiles } from "../../custom_labs/printed_files.ts";
+import { chooseFileName } from "../../custom_labs/printed_files.ts";
 import { DigestsComparator } from "../../diagnose/digests/digests_comparator.ts";
 import { recordedDigests } from "../../diagnose/digests/expected_digests.ts";
 import { runComparator } from "../../diagnose/digests/feed.ts";
@@ -186,8 +186,7 @@ function customRun(
   testCase: CustomCase,
   runContext: RequestRunContext,
 ): RunAdapter {
-  const { id, ignored } = lab;
-  const named = findNamedFiles([], lab.cases);
+  const { id, ignored, namedFiles: named } = lab;
   const command = formatServedCommand(testCase, named);
   const served = { origin: originOf(c.req.url), lab, testCase };
   const dump = async () => {

@@ -2,7 +2,6 @@ import type * as z from "zod";
 import { plural } from "../../base/text/plural.ts";
 import { type CustomLab, expectationOf } from "../../custom_labs/custom_lab.ts";
 import { inputHref, queryValue } from "../../custom_labs/inputs/input_cases.ts";
-import { findNamedFiles } from "../../custom_labs/printed_files.ts";
 import type { LabWithSource } from "../../diagnose/served/lab_source.ts";
 import { customLabVersions } from "../../engine/custom_labs/check_custom.ts";
 import { formatServedCommand } from "../../engine/custom_labs/check_served.ts";
@@ -42,8 +41,7 @@ export function summarizeCustomLab(
 
 /** Lists the cases that have an expected dump or hash. */
 export function customScenarios(customLab: CustomLab): ScenarioDocument[] {
-  const { id: lab, cases } = customLab;
-  const named = findNamedFiles([], cases);
+  const { id: lab, cases, namedFiles: named } = customLab;
   return cases.flatMap((testCase) => {
     const { name, input } = testCase;
     const known = expectationOf(customLab, testCase);

@@ -12,7 +12,10 @@ export function withJoinedAnswers(read: ReadSized, cases: readonly CustomCase[])
   let lastAnswers = new Map<string, Uint8Array>();
   return async (path, size) => {
     if (!lastAnswers.has(path)) {
-      const owner = cases.find((testCase) => joinedIn(testCase).some((file) => file.path === path));
+      const owner = cases.find(
+        (testCase) =>
+          testCase.otherAnswers && joinedIn(testCase).some((file) => file.path === path),
+      );
       if (owner === undefined) return read(path, size);
       lastAnswers = await readAnswers(read, owner);
     }

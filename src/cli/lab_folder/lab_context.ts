@@ -73,10 +73,8 @@ export async function createLabContext(
   lab: CustomLab,
   isAdHocCase = false,
 ): Promise<CustomLabContext> {
-  const texts = [...parsed.namedFiles, lab.manifest?.program ?? ""];
-  // The pieces of a suite aren't files, so no command can overwrite them.
-  const namedFiles = findNamedFiles(texts, lab.isSplit ? [] : lab.cases);
-  const commandLine = { ...parsed, namedFiles };
+  const named = findNamedFiles([...parsed.namedFiles, lab.manifest?.program ?? ""]);
+  const commandLine = { ...parsed, namedFiles: new Set([...named, ...lab.namedFiles]) };
   // `assay random` loads no cases, so use a placeholder with the lab's output settings.
   const cases = lab.cases.length > 0 ? lab.cases : [lab.outputOf("")];
   const flagSettings = settingsOf(commandLine, { cases });

@@ -34,6 +34,8 @@ export interface FoundCases {
   readonly warnings: readonly string[];
   /** The inputs and answers that were split from a suite's files on disk, by path. */
   readonly pieces?: PieceTexts | undefined;
+  /** Set if `cases` is only part of a served suite: the lab's values that depend on all cases. */
+  readonly whole?: { readonly sha256: string; readonly ignored: readonly string[] } | undefined;
 }
 
 /** Whether a recorded case that the lab doesn't list may return, so its recording must stay. */
@@ -141,20 +143,22 @@ interface FileList {
   readonly unused_entries?: number | undefined;
   readonly comment_rows?: number | undefined;
   readonly missing: readonly string[];
+  readonly whole?: FoundCases["whole"];
 }
 
 export function fileListText(found: FoundCases): string {
   const lacking = found.cases.map(({ lackingFields = [] }) => lackingFields);
   const list: FileList = {
     files: filesOfCases(found.cases),
-    places: found.pieces && found.cases.map(({ place }) => place as CasePlace),
+    places: found.cases[0]?.place && found.cases.map(({ place }) => place as CasePlace),
     lacking: lacking.some(({ length }) => length > 0) ? lacking : undefined,
     left_out: found.leftOut,
     unused_entries: found.unusedEntries || undefined,
     comment_rows: found.commentRows || undefined,
     missing: found.missingInputs,
+    whole: found.whole,
   };
-  const fields = ["path", "size_bytes", "sha256", "line", "title", "section"];
+  const fields = ["path", "size_bytes", "sha256", "line", "title", "section", "ignored"];
   return JSON.stringify(list, [...Object.keys(list), ...fields]);
 }
 
@@ -177,6 +181,7 @@ async function readFileList(labFiles: LabFiles) {
       unusedEntries: Number(unused_entries ?? 0),
       commentRows: Number(comment_rows ?? 0),
       missingInputs: missing.map(String),
+      whole: list.whole,
     };
   } catch (error) {
     if (!(error instanceof SyntaxError || error instanceof TypeError)) throw error;

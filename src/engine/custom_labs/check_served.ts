@@ -9,7 +9,6 @@ import {
   chooseFileName,
   DUMP_FILE,
   EXPECTED_FILE,
-  findNamedFiles,
   type NamedFiles,
 } from "../../custom_labs/printed_files.ts";
 import { expectedDumpSize, type ReferenceDump } from "../../labs/any_lab.ts";
@@ -69,7 +68,7 @@ export async function checkServed(
 
 export function commandsFor(served: ServedCase, size: number): Report["reproduce"] {
   const { origin, lab, testCase } = served;
-  const named = findNamedFiles([], lab.cases);
+  const named = lab.namedFiles;
   const dump = chooseFileName(DUMP_FILE, named);
   const command = formatServedCommand(testCase, named);
   return {

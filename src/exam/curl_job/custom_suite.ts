@@ -21,7 +21,6 @@ import {
   DUMP_FILE,
   dumpFileField,
   EXPECTED_FILE,
-  findNamedFiles,
   type NamedFiles,
 } from "../../custom_labs/printed_files.ts";
 import {
@@ -164,7 +163,7 @@ class CaseReader {
     this.known = known;
     this.settings = settings;
     this.context = context;
-    this.namedFiles = findNamedFiles([context.posted.program], lab.cases);
+    this.namedFiles = new Set([...context.posted.namedFiles, ...lab.namedFiles]);
   }
 
   async readAll(all: readonly SuiteCase[]): Promise<CaseOutputs[]> {

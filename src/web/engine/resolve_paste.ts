@@ -34,12 +34,13 @@ export type PasteAction =
 export async function resolvePaste({
   text,
   paste,
-  context,
+  context: given,
 }: {
   readonly text: string;
   readonly paste: Exclude<Paste, { kind: "link" | "run-log" }>;
   readonly context: PasteContext;
 }): Promise<PasteAction> {
+  const context = /(^|\s)-/.test(text) ? await withAllFlags(given) : given;
   const lab = chooseLabForText(text, context.lab, context.labs);
   const subjectOf = async (command: string | null, inLab = lab) =>
     command === null
@@ -79,6 +80,17 @@ export async function resolvePaste({
   }
 }
 
+/** Lists all cases of the custom lab on screen, since pasted flags may match any of them. */
+async function withAllFlags(context: PasteContext): Promise<PasteContext> {
+  if (!("total" in context.lab)) return context;
+  const lab = await (await import("./served_labs.ts")).withAllCases(context.lab);
+  return {
+    ...context,
+    lab,
+    labs: context.labs.map((other) => (other.id === lab.id ? lab : other)),
+  };
+}
+
 /** Takes the text as a custom lab's dump or case name, or as an encoded built-in dump. */
 async function readAsDump(
   text: string,
@@ -93,8 +105,7 @@ async function readAsDump(
     const run = chosen ?? defaultSubject(lab.id);
     const { isExpected, named, sample } = await inspectServedDumps(served, run, text);
     if (isExpected) return { kind: "dump", subject: null };
-    // A plain word may also be a wrong output, so it doesn't replace the chosen case.
-    if (named !== null && (chosen === null || text.includes("/"))) {
+    if (named !== null) {
       const subject = defaultSubject(lab.id, named);
       return { kind: "link", fragment: fragmentOf({ subject }) };
     }

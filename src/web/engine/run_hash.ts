@@ -68,7 +68,8 @@ export async function hashOfFlags({
   readonly lab: string | ServedPreview;
   readonly text: string;
 }): Promise<HashWithQuery> {
-  if (typeof lab !== "string") return hashInCustomLab(lab, text);
+  if (typeof lab !== "string")
+    return hashInCustomLab(await (await import("./served_labs.ts")).withAllCases(lab), text);
   const subject = await parseFlags(lab, text);
   const { scenario, parameters, after } = subject;
   const query = {
@@ -131,12 +132,11 @@ function requireFlags(lab: Lab, flagValues: Readonly<Record<string, string>>): v
   if (missing.length > 0) throw new FlagsError(`${lab.program} also needs ${missing.join(", ")}.`);
 }
 
-function hashInCustomLab({ id, scenarios, total }: ServedPreview, text: string): HashWithQuery {
+function hashInCustomLab({ id, scenarios }: ServedPreview, text: string): HashWithQuery {
   const [firstMatch, secondMatch] = casesOfCommand(text, scenarios);
   if (firstMatch === undefined) {
-    const which = total > scenarios.length ? `first ${scenarios.length} cases` : "cases";
     throw new FlagsError(
-      `None of the ${which} in ${id} uses these flags. This lab has no simulation, so Assay can't compute other hashes.`,
+      `None of the cases in ${id} uses these flags. This lab has no simulation, so Assay can't compute other hashes.`,
     );
   }
   if (secondMatch !== undefined) {

@@ -10,6 +10,7 @@ import {
   customCase,
   expectationOf,
   openCustomLab,
+  previewCases,
   readGoldenDump,
   readListedFile,
 } from "../../custom_labs/custom_lab.ts";
@@ -23,6 +24,7 @@ import { labSettings } from "../../engine/custom_labs/lab_settings.ts";
 import { describeEmptyFolder, isJoinedFolder, joinFolder } from "../../engine/files/folder_dump.ts";
 import { idInLab } from "../../labs/parts/suite.ts";
 import { REGISTRY } from "../../labs/registry.ts";
+import type { ServedPreview } from "../../report/links/lab_previews.ts";
 import { defaultSubject, type Subject } from "../../report/links/page_url.ts";
 import type { Report } from "../../report/schema.ts";
 import { findCaseNamedBy } from "../model/file_names.ts";
@@ -35,10 +37,14 @@ import { readInputFile } from "./read_file.ts";
 /** A file's bytes, which may turn out to be a hash, or else a hash that was typed or linked. */
 type Submission = Uint8Array | string;
 
-/** Downloads a lab. It isn't cached, because it may be re-recorded while the page is open. */
-async function openLab(id: string): Promise<LabWithSource> {
+/**
+ * Downloads a lab, or just one case of a suite. It isn't cached, because it may be re-recorded while
+ * the page is open.
+ */
+async function openLab(id: string, scenario: string | null = null): Promise<LabWithSource> {
   const read = async (path: string) => {
-    const response = await fetch(`/v1/lab-files?${new URLSearchParams({ lab: id, path })}`);
+    const query = new URLSearchParams({ lab: id, path, ...(scenario && { scenario }) });
+    const response = await fetch(`/v1/lab-files?${query}`);
     if (response.ok) return new Uint8Array(await response.arrayBuffer());
     const { detail } = await response.json().catch(() => ({}));
     if (response.status === 404) return null;
@@ -50,9 +56,16 @@ async function openLab(id: string): Promise<LabWithSource> {
 }
 
 /** Opens the labs, skipping any that fail, because files can be compared without them. */
-export async function openUsableLabs(ids: readonly string[]): Promise<LabWithSource[]> {
-  const opened = await Promise.allSettled(ids.map(openLab));
+export async function openUsableLabs(ids: readonly string[], scenario: string | null = null) {
+  const opened = await Promise.allSettled(ids.map((id) => openLab(id, scenario)));
   return opened.flatMap((outcome) => (outcome.status === "fulfilled" ? outcome.value : []));
+}
+
+/** Completes a preview that lists only the first cases of a lab of flags. */
+export async function withAllCases(preview: ServedPreview): Promise<ServedPreview> {
+  const { id, scenarios, total } = preview;
+  if (scenarios.length === total || !scenarios.some(({ flags }) => flags !== "")) return preview;
+  return { ...preview, scenarios: previewCases(await openLab(id)) };
 }
 
 async function check(
@@ -82,7 +95,7 @@ export async function readDroppedFolder({ name, files }: Root): Promise<Uint8Arr
 
 /** Whether a lab's dumps are folders, judging by the run's dump or the first non-empty one. */
 export async function expectsFolder({ subject }: RunInput): Promise<boolean> {
-  const lab = await openLab(subject.lab);
+  const lab = await openLab(subject.lab, subject.scenario);
   const sample = await sampleDump(lab, subject);
   return sample !== null && isJoinedFolder(sample);
 }
@@ -107,7 +120,7 @@ interface LabChoice {
 export async function recogniseServedRun(
   input: LabChoice & { readonly submission: InputFile | string },
 ): Promise<{ subject: Subject; isNamed: boolean; named?: Subject } | null> {
-  const labs = await Promise.all(input.labs.map(openLab));
+  const labs = await Promise.all(input.labs.map((id) => openLab(id)));
   const { name, bytes } =
     typeof input.submission === "string" ? { name: "", bytes: input.submission } : input.submission;
   const hash = typeof bytes === "string" ? null : hashInFile(bytes);
@@ -133,20 +146,26 @@ export async function recogniseServedRun(
  * expected dump of `run`, or of its lab's first case; null unless that is a custom lab's text.
  */
 export async function inspectServedDumps(ids: readonly string[], run: Subject, text: string) {
-  const [labs, sha256] = await Promise.all([openUsableLabs(ids), sha256Hex(utf8Bytes(text))]);
+  // A plain word may be a wrong output, so only a name with a slash replaces the chosen case. The
+  // text must not reach the oracle, so finding that name takes the whole list.
+  const mayBePath = text.includes("/") && !/["\n]/.test(text.trim());
+  const isChosen = run.scenario !== null && ids.includes(run.lab) && !mayBePath;
+  const labs = await (isChosen ? openUsableLabs([run.lab], run.scenario) : openUsableLabs(ids));
+  const sha256 = await sha256Hex(utf8Bytes(text));
   const isExpected = labs.some((lab) =>
     lab.cases.some((testCase) => expectationOf(lab, testCase)?.sha256 === sha256),
   );
   const lab = labs.find(({ id }) => id === run.lab);
   const dump = lab && (await sampleDump(lab, run));
   const names = lab ? [text.trim(), idInLab(lab, text.trim())] : [];
-  const named = lab?.cases.find(({ name }) => names.includes(name))?.name ?? null;
+  const isNamed = ({ name }: CustomCase) => names.includes(name);
+  const named = (isChosen ? null : lab?.cases.find(isNamed)?.name) ?? null;
   return { isExpected, named, sample: dump ? textIn(dump) : null };
 }
 
 /** Compares a dump with the right answer that its report used. */
 export async function compareWithAnswer(report: Report, bytes: Uint8Array) {
-  const lab = await openLab(report.lab);
+  const lab = await openLab(report.lab, report.scenario);
   const testCase = customCase(lab, report.scenario ?? "");
   const answer = testCase.otherAnswers?.find(({ sha256 }) => sha256 === report.expected.sha256);
   const expected = answer
@@ -163,7 +182,7 @@ export async function verifyServedRun(input: {
   readonly subject: Subject;
   readonly submission: Submission;
 }): Promise<Report> {
-  const lab = await openLab(input.subject.lab);
+  const lab = await openLab(input.subject.lab, input.subject.scenario);
   return check(lab, caseOfSubject(lab, input.subject), input.submission);
 }
 
@@ -186,7 +205,7 @@ function caseOfSubject(lab: LabWithSource, { scenario, parameters, after }: Subj
 export async function recogniseServedSet(
   input: LabChoice & { readonly files: readonly InputFile[] },
 ): Promise<{ lab: string; dumps: SetDump[] | null } | null> {
-  const labs = await Promise.all(input.labs.map(openLab));
+  const labs = await Promise.all(input.labs.map((id) => openLab(id)));
   const lab = await labOfFiles(labs, input.files, input.selected);
   if (lab === null) return null;
   const dumps: SetDump[] = [];

@@ -132,6 +132,17 @@ test.each([
   expect(stdout).not.toContain("nondeterministic");
 });
 
+test.each([
+  ["", 1],
+  ["ok/n2 elsewhere\n", 1],
+  ["ok/n2\n", 0],
+])("an update of the list %j reruns %i failures alone", async (text, reruns) => {
+  const list = write(temporaryFolder(), "known.txt", text);
+  const { program, starts } = doubler({ each: "[[ $n != 2 ]] || n=9" });
+  expect((await exam(program, "--known-failing", list, "--update-known-failing")).code).toBe(0);
+  expect(starts().filter((start) => !start.includes("--stream"))).toHaveLength(reruns);
+});
+
 test("a known crash is run alone only once", async () => {
   const list = write(temporaryFolder(), "known.txt", "ok/n3 (SIGSEGV)\n");
   const { program, starts } = doubler({ each: "[ $n != 3 ] || kill -SEGV $$" });

@@ -1,4 +1,4 @@
-import { expectationOf } from "../../../custom_labs/custom_lab.ts";
+import { previewCases } from "../../../custom_labs/custom_lab.ts";
 import { LabFileError, type ServedLab } from "../../../custom_labs/lab_files.ts";
 import { withSource } from "../../../diagnose/served/lab_source.ts";
 import type { Registry } from "../../../labs/lab_entry.ts";
@@ -8,7 +8,7 @@ import { openServedLab } from "../../http/custom_labs.ts";
 import { pageText } from "../../http/page.ts";
 import { SUITE_ID } from "../../labs/custom_documents.ts";
 
-/** The web UI recognises these cases' pasted flags. It searches the others with /v1/lab-cases. */
+/** The web UI downloads the other cases only if flags are pasted. */
 const MAX_PREVIEWED_CASES = 200;
 
 /** Serves the web UI with previews of the custom labs embedded; null if there is no web UI. */
@@ -53,10 +53,7 @@ async function previewOf(
   try {
     const lab = await withSource(await openServedLab(c, served), registry);
     const { source } = lab;
-    const all = lab.cases.flatMap((testCase) => {
-      const sha256 = expectationOf(lab, testCase)?.sha256;
-      return sha256 ? { id: testCase.name, title: "", flags: testCase.flags, sha256 } : [];
-    });
+    const all = previewCases(lab);
     return {
       ...empty,
       ...(source && { replaces: source.lab.id, program: source.lab.program }),

@@ -38,13 +38,18 @@ export const getLabFile = defineEndpoint({
       type: WORD,
       description: "The path relative to the lab's folder, such as `golden/spring.bin`",
     },
+    scenario: {
+      type: WORD,
+      description:
+        "The full name of a case inside a suite's files. The lab's list of files and its manifest then cover only that case. Any other name changes nothing",
+    },
   },
   takes: "nothing",
   responses: { 200: { description: "The file", content: plain("application/octet-stream") } },
-  async handle({ c, query: { lab = "", path = "" } }) {
+  async handle({ c, query: { lab = "", path = "", scenario } }) {
     const served = await findServedLab(c, lab);
     const { serveLabFile } = await import("./serve_lab_files.ts");
-    return serveLabFile(c, served, path);
+    return serveLabFile(c, served, path, scenario);
   },
 });
 

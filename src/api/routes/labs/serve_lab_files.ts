@@ -3,7 +3,8 @@ import { concatenated } from "../../../base/bytes.ts";
 import { Problem } from "../../../base/errors.ts";
 import { LIMITS } from "../../../base/limits.ts";
 import { CASES_FILE, type CustomLab, goldenFile } from "../../../custom_labs/custom_lab.ts";
-import { MANIFEST } from "../../../custom_labs/golden/manifest.ts";
+import { MANIFEST, manifestText } from "../../../custom_labs/golden/manifest.ts";
+import { fileListText } from "../../../custom_labs/inputs/input_cases.ts";
 import {
   CONFIG_FILE,
   FILE_LIST,
@@ -18,16 +19,31 @@ export async function serveLabFile(
   c: AppContext,
   served: ServedLab,
   path: string,
+  scenario?: string,
 ): Promise<Response> {
   const { id } = served;
   const lab = await withLabFileProblems(id, openServedLab(c, served));
-  const file = await withLabFileProblems(id, usedFile(c, lab, path));
+  const part = scenario === undefined ? null : partForCase(lab, path, scenario);
+  const file =
+    part === null ? await withLabFileProblems(id, usedFile(c, lab, path)) : new Response(part);
   if (file === null) {
     const detail = `${id} has no file ${JSON.stringify(path.slice(0, 80))}`;
     throw new Problem("not-found", [{ parameter: "path", detail }]);
   }
   const headers = { "Content-Type": "application/octet-stream", "Cache-Control": "no-cache" };
   return new Response(file.body, { headers });
+}
+
+/** Cuts a file that lists all of a suite's cases down to one case; null for any other file. */
+function partForCase(lab: CustomLab, path: string, name: string): string | null {
+  const { isSplit, cases, manifest, sha256, ignored } = lab;
+  const only = isSplit && cases.find((testCase) => testCase.name === name);
+  if (!only) return null;
+  if (path === FILE_LIST)
+    return fileListText({ ...lab, cases: [only], whole: { sha256, ignored } });
+  if (path !== MANIFEST || manifest === null) return null;
+  const recording = manifest.cases.get(name);
+  return manifestText({ ...manifest, cases: new Map(recording && [[name, recording]]) });
 }
 
 /**

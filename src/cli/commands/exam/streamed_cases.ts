@@ -31,7 +31,7 @@ export function excludeKnownCrashes<TCase extends NamedCase>(
 
 /**
  * Reruns streamed cases alone: every listed case that passed, and the failure that the log explains,
- * or every failure if the list is being written. `checked` has the column's results after the list.
+ * or every failure that an update would write to the list. `checked` has the column's results after the list.
  * Returns the exam's notes.
  */
 export async function rerunStreamedCases<TCase extends NamedCase>(
@@ -46,11 +46,12 @@ export async function rerunStreamedCases<TCase extends NamedCase>(
   const [explained] = rankFailures(checked, { conclusion: null });
   const isFailureDue = ({ name, outcome, trouble }: Case): boolean =>
     commandLine.has("update-known-failing")
-      ? outcome !== "passed" && trouble?.kind !== "timed-out"
+      ? outcome !== "passed" && outcome !== "known-failing" && trouble?.kind !== "timed-out"
       : name === explained?.name;
   const due = [...column.results].flatMap(([testCase, result], at) => {
-    const isFixed = checked[at]?.outcome === "unexpectedly-passed";
-    const isDue = (isFixed || isFailureDue(result)) && holds("isStreamed", testCase);
+    const ruled = checked[at] as Case;
+    const isFixed = ruled.outcome === "unexpectedly-passed";
+    const isDue = (isFixed || isFailureDue(ruled)) && holds("isStreamed", testCase);
     return isDue ? { testCase, result, isFixed } : [];
   });
   const unfixed = await inParallel(due, parseJobs(commandLine), async (run) => {
