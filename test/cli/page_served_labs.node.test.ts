@@ -77,6 +77,14 @@ test("another case's pasted name replaces the chosen case, and isn't sent", asyn
   expect(traffic).not.toMatch(/^\/v1\/.*other/m);
 });
 
+test("a pasted title selects its case, unless a case is chosen", async () => {
+  const lab = previewOf("answered");
+  expect(await paste("other\n", lab)).toMatchObject({ fragment: expect.stringContaining("other") });
+  expect(await paste("other", lab, defaultSubject("answered", CHOSEN))).toMatchObject({
+    kind: "dump",
+  });
+});
+
 test("pasted flags match a case that the page's preview lacks", async () => {
   const lab = previewOf("flags", [{ id: "c0", flags: "--n 0", sha256: hashOf(0) }], 3);
   expect(await paste("./run --n 2", lab)).toMatchObject({ kind: "flags" });

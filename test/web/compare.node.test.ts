@@ -555,3 +555,20 @@ testRows(1, [
   expect(await textOf(page.locator(".runbook"))).toBe(line);
   expect(await lines()).toEqual(["", line]);
 });
+
+test("copied text names every failing file of two folders, and no layout that wasn't used", async () => {
+  const page = await openCompare();
+  await dropFiles(page, {
+    ...{ "a/one": bytes("1"), "a/two": bytes("1"), "a/lost": bytes("1") },
+    ...{ "b/one": bytes("2"), "b/two": bytes("3") },
+    "broken.ksy": bytes("meta: {id: broken}\nseq: [{id: n, type: u11}]"),
+  });
+  await verdict(page).waitFor();
+  const copied = await copiedBy(page.getByRole("button", { name: "Copy as text" }));
+  expect(copied).toMatch(/3 files, 3 differ.*one .*two .*lost +is only in a.*u11/s);
+  expect(copied).not.toContain("--layout");
+
+  await dropFiles(page, { "a/one": bytes("1"), "a/two": bytes("1"), loose: bytes("1") });
+  await page.getByText("Can't compare").waitFor();
+  expect(await textOf(page.locator(".pair summary"))).toMatch(/^\s*Options$/);
+});

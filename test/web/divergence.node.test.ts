@@ -152,7 +152,8 @@ describe("from the verdict to the run", () => {
     tags: "deep",
   }, async () => {
     const page = await open("#explore?lab=raft&scenario=K02&bug=vote-ignores-log");
-    const name = "The bug takes lasting effect in tick 1275";
+    const name =
+      "With this bug, the run recovers from earlier differences, but diverges for good in tick 1275";
     await page.getByRole("heading", { name }).waitFor();
     await expect.poll(() => tickIn(page)).toBe("1275");
     await side(page, "The correct run").locator("mark", { hasText: "granted false" }).waitFor();

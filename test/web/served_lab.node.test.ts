@@ -145,7 +145,7 @@ test("any case of a large suite can be found, and shows its input and command", 
   );
   const oracle = await startOracle({ labs: await serveLabFolders([lab]) });
   onTestFinished(() => oracle.stop());
-  const { page } = await openPage({ context }, `${oracle.url}/#verify?lab=${basename(lab)}`);
+  const { page } = await openPage({ context }, oracle.url);
   const search = page.getByLabel("Find a case");
   await page.getByText("Showing 50 of 301.").waitFor();
   expect(await violations(page)).toEqual([]);

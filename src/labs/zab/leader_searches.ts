@@ -102,7 +102,11 @@ function episodeOfVictory(
     nodes: [...new Set([node, ...searches.map((search) => search.node)])].sort((a, b) => a - b),
     title: `Epoch ${epoch}: node ${node} is elected${isAccepted ? "" : ", but no majority accepts the epoch"}`,
     sentences: [
-      ...describeStart(searches),
+      ...groupByStart(searches)
+        .slice(0, 1)
+        .map(
+          (start) => `${nodesThat("look", start)} for a leader, starting in tick ${start.tick}.`,
+        ),
       `Node ${node} has a majority of the votes in tick ${tick}.`,
     ],
   };
@@ -113,27 +117,38 @@ function episodeOfSearches(searches: readonly Search[]): Episode {
   const nodes = [...new Set(searches.map(({ node }) => node))].sort((a, b) => a - b);
   const last = Math.max(...searches.map(({ until }) => until));
   const isOpen = searches.some(({ end }) => end === "run over");
+  const [first, ...later] = groupByStart(searches) as [Start, ...Start[]];
+  const joined = later.flatMap(({ ids }) => ids).sort((a, b) => a - b);
+  const others = joined.length > 0 ? `, and later ${nounWithIdsOrCount("node", joined)} too` : "";
   return {
     kind: "election",
-    from: Math.min(...searches.map(({ from }) => from)),
+    from: first.tick,
     until: isOpen ? last : last + 1,
     nodes,
-    title: `${capitalise(nounWithIdsOrCount("node", nodes))} ${nodes.length === 1 ? "looks" : "look"} for a leader`,
+    title: `${nodesThat("look", first)} for a leader${others}`,
     sentences: [
+      ...later.map((start) => `${nodesThat("join", start)} the search in tick ${start.tick}.`),
       isOpen ? "The run ends before the search does." : `The search ends in tick ${last}.`,
     ],
   };
 }
 
-/** Describes which nodes started looking first. Returns no sentence if there are no searches. */
-function describeStart(searches: readonly Search[]): string[] {
-  const first = Math.min(...searches.map(({ from }) => from));
-  const nodes = searches.filter(({ from }) => from === first).map(({ node }) => node);
-  if (nodes.length === 0) return [];
-  const looks = nodes.length === 1 ? "looks" : "look";
-  return [
-    `${capitalise(nounWithIdsOrCount("node", nodes))} ${looks} for a leader, starting in tick ${first}.`,
-  ];
+/** The nodes that start looking in one tick. */
+interface Start {
+  readonly tick: number;
+  readonly ids: readonly number[];
+}
+
+function groupByStart(searches: readonly Search[]): Start[] {
+  const sorted = searches.toSorted((a, b) => a.from - b.from || a.node - b.node);
+  return [...Map.groupBy(sorted, ({ from }) => from)].map(([tick, group]) => ({
+    tick,
+    ids: group.map(({ node }) => node),
+  }));
+}
+
+function nodesThat(verb: string, { ids }: Start): string {
+  return `${capitalise(nounWithIdsOrCount("node", ids))} ${verb}${ids.length === 1 ? "s" : ""}`;
 }
 
 /** Groups searches that end at about the same time. */

@@ -68,27 +68,26 @@ async function compareFolders(
     // Never call the folders the same: Chromium hides their symbolic links from the page.
     verdict === "match"
       ? plural(rows.length, "file matches", "files match")
-      : plural(rows.length, "pair"),
+      : plural(rows.length, "file"),
     ...(isOnlyGuessed ? [`all agree, ${GUESS_CAVEAT}`] : []),
     ...(differing > 0 ? [`${differing} ${differing === 1 ? "differs" : "differ"}`] : []),
     ...(uncompared > 0 ? [`${uncompared} not compared`] : []),
     ...(verdict === "match" && rows.some(({ finding }) => finding !== SAME) ? [INEXACT] : []),
   ];
-  const listedWrong = rows
-    .filter(({ isMatch }) => !isMatch)
-    .map(({ path, finding, pair }) => (pair ? finding : `${path} ${finding}`));
-  const more = listedWrong.splice(LISTED_FILES).length;
   const headline = `${a.name} and ${b.name}: ${totals.join(", ")}`;
-  const lines = [headline, ...listedWrong, ...(more > 0 ? [`and ${more} more`] : []), ...notes];
+  const failing = wrong.map(({ name, finding }) => `${name}  ${finding}`);
+  const more = failing.length > LISTED_FILES ? [`and ${failing.length - LISTED_FILES} more`] : [];
+  const lines = [headline, ...failing.slice(0, LISTED_FILES), ...more, ...notes];
   const selection = { ignore: options.ignore ?? [], only: options.only ?? [] };
   return {
     whole: { verdict, lines, folders: { names: [a.name, b.name], selection } },
     notes,
+    lines: [headline, ...failing, ...notes],
     rows: rows.toSorted((one, other) => Number(one.isMatch) - Number(other.isMatch)),
   };
 }
 
-/** How many differing files a link or a report names. */
+/** How many differing files a link names. */
 const LISTED_FILES = 20;
 const SAME = "the same";
 

@@ -30,6 +30,9 @@ export type PasteAction =
   | { readonly kind: "dump"; readonly subject: Subject | null }
   | LogDecision;
 
+/** A line that starts with a few digits more or fewer than a hash has. */
+const NEAR_HASH = /^[ \t]*([0-9a-f]{60,63}|[0-9a-f]{65,68})(?!\S)/im;
+
 /** Completes `readPaste` with what only the labs know. Throws a user-facing error for bad text. */
 export async function resolvePaste({
   text,
@@ -60,6 +63,8 @@ export async function resolvePaste({
   }
   const dump = context.isTyped ? null : await readAsDump(text, paste, context);
   if (dump !== null) return dump;
+  const digits = paste.kind === "flags" || paste.kind === "other" ? NEAR_HASH.exec(text)?.[1] : "";
+  if (digits) throw new Error(`This hash has ${digits.length} hex digits, but a SHA-256 has 64.`);
   switch (paste.kind) {
     case "flags":
       return paste;
@@ -104,11 +109,9 @@ async function readAsDump(
     const { inspectServedDumps } = await import("./served_labs.ts");
     const run = chosen ?? defaultSubject(lab.id);
     const { isExpected, named, sample } = await inspectServedDumps(served, run, text);
+    if (named !== null)
+      return { kind: "link", fragment: fragmentOf({ subject: defaultSubject(lab.id, named) }) };
     if (isExpected) return { kind: "dump", subject: null };
-    if (named !== null) {
-      const subject = defaultSubject(lab.id, named);
-      return { kind: "link", fragment: fragmentOf({ subject }) };
-    }
     if ("total" in lab && mayBeCustomDump(text, paste, sample, context)) {
       return { kind: "dump", subject: run };
     }

@@ -142,7 +142,7 @@ export async function recogniseServedRun(
 }
 
 /**
- * Finds out whether any case expects exactly this text, or has it as its name. `sample` is the
+ * Finds out whether any case expects exactly this text, or has it as its name or title. `sample` is the
  * expected dump of `run`, or of its lab's first case; null unless that is a custom lab's text.
  */
 export async function inspectServedDumps(ids: readonly string[], run: Subject, text: string) {
@@ -158,8 +158,10 @@ export async function inspectServedDumps(ids: readonly string[], run: Subject, t
   const lab = labs.find(({ id }) => id === run.lab);
   const dump = lab && (await sampleDump(lab, run));
   const names = lab ? [text.trim(), idInLab(lab, text.trim())] : [];
-  const isNamed = ({ name }: CustomCase) => names.includes(name);
-  const named = (isChosen ? null : lab?.cases.find(isNamed)?.name) ?? null;
+  const { cases = [] } = (!isChosen && lab) || {};
+  const titled = cases.filter(({ place }) => !run.scenario && place?.title === text.trim());
+  const only = titled.length === 1 ? titled[0] : undefined;
+  const named = (cases.find(({ name }) => names.includes(name)) ?? only)?.name ?? null;
   return { isExpected, named, sample: dump ? textIn(dump) : null };
 }
 

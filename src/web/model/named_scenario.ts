@@ -24,6 +24,16 @@ export interface SummaryNames extends LabNames {
 
 type Run = Pick<Subject, "scenario" | "parameters">;
 
+/** Selects a scenario. Null selects other flags, starting from the current scenario's values. */
+export function withScenario(
+  lab: SummaryNames,
+  subject: Subject,
+  scenario: string | null,
+): Subject {
+  const { parameters } = scenarioNamed(lab, subject.scenario) ?? subject;
+  return { ...defaultSubject(lab.id), scenario, parameters: scenario === null ? parameters : {} };
+}
+
 /** The run that a URL names, or else the lab's first scenario. */
 export function subjectInLab(
   lab: SummaryNames,

@@ -26,6 +26,7 @@ import {
 import { type Intake, type IntakeEvent, intakeJob } from "./session/intake.ts";
 import { describeJobError, IDLE, type Need } from "./session/jobs.ts";
 import type { Unrecognised } from "./session/recognition.ts";
+import { deriveForm, type EnteredRun, type FormEvent, stepForm } from "./session/run_form.ts";
 import { firstLab, isBuiltIn, parsePage, type Site } from "./session/site.ts";
 import { hold, type Store } from "./session/store.ts";
 import {
@@ -52,9 +53,12 @@ export interface Session extends VerifyInputs {
   readonly invalidFragment: string | null;
   /** The entry that the Verify tab returns to; null if it had no submission. */
   readonly lastVerify: Entry | null;
+  /** The entry that the Explore tab returns to, until the user chooses something else. */
+  readonly lastExplore: Entry | null;
   /** Compare keeps its inputs while another tab is open. */
   readonly compare: CompareInputs;
   readonly typed: TypedText;
+  readonly form: EnteredRun | null;
   /** The user's last action, until it has been read and accepted. */
   readonly intake: Intake | null;
   /** What the last action refused or skipped. */
@@ -98,6 +102,7 @@ type SessionAction =
   | { readonly type: "typed"; readonly changes: Partial<TypedText> }
   /** Removes the submission, and all files from memory. */
   | { readonly type: "forgot" }
+  | FormEvent
   | IntakeEvent
   | Submitted
   | Chose
@@ -111,6 +116,8 @@ export interface Step {
 
 /** Every new submission, run or page ends the previous action, and clears its messages. */
 const SETTLED = {
+  form: null,
+  lastExplore: null,
   intake: null,
   notice: null,
   isReloaded: false,
@@ -135,7 +142,7 @@ export function createSession(
 export function step(session: Session, event: SessionEvent, view: SessionView): Step {
   // A field commits its text when Back removes it, which must not reopen the page that was left.
   const isEdit =
-    /^(chose|compare\/(options|layouts|pasted))$/.test(event.type) ||
+    /^(chose|form\/.*|compare\/(options|layouts|pasted))$/.test(event.type) ||
     ("how" in event && event.how === "push");
   if (isEdit && (event.visit ?? session.visit) !== session.visit) return { session, history: null };
   if (session.page.tab !== "verify") return apply(session, event, view);
@@ -152,7 +159,7 @@ function apply(session: Session, event: SessionEvent, view: SessionView): Step {
     case "linked":
       return push(openEntry(session, { fragment: event.fragment, state: null }));
     case "followed":
-      return push(follow(session, event.fragment, event.isTab ?? false, view));
+      return push((event.isTab ? openTab : follow)(session, event.fragment, view));
     case "leaving":
       return { session: { ...session, place: event.place }, history: null };
     case "changed": {
@@ -170,7 +177,8 @@ function apply(session: Session, event: SessionEvent, view: SessionView): Step {
       const typed = { ...session.typed, ...event.changes };
       // Text that replaces a paste makes it obsolete, but files that are being read still count.
       const intake = session.intake?.type === "pasted" ? null : session.intake;
-      return { session: { ...session, typed, intake, notice: null }, history: null };
+      const next = { ...session, typed, intake, notice: null, lastExplore: null };
+      return { session: next, history: null };
     }
     case "dropped":
     case "pasted":
@@ -207,8 +215,23 @@ function apply(session: Session, event: SessionEvent, view: SessionView): Step {
       return replace(stepInCompare({ ...session, lastVerify: null }, opened).session);
     }
     default:
-      return stepInCompare(session, event);
+      return isFormEvent(event) ? stepInForm(session, event, view) : stepInCompare(session, event);
   }
+}
+
+const isFormEvent = (event: SessionEvent): event is FormEvent => event.type.startsWith("form/");
+
+function stepInForm(session: Session, event: FormEvent, view: SessionView): Step {
+  const [form, subject] = view.form ? stepForm(view.form, event) : [null];
+  if (subject !== undefined) {
+    const chosen = apply(session, { type: "chose", run: { subject, chooser: "user" } }, view);
+    return { ...chosen, session: { ...chosen.session, form } };
+  }
+  // Files that are being read get the new draft. Any other unfinished action is obsolete.
+  let intake = session.intake?.type === "dropped" ? session.intake : null;
+  if (intake !== null && view.isReading)
+    intake = { ...intake, id: `${intake.id} edited`, context: { ...intake.context, form } };
+  return { session: { ...session, form, intake, notice: null }, history: null };
 }
 
 function stepInCompare(session: Session, event: CompareEvent): Step {
@@ -220,7 +243,7 @@ function stepInCompare(session: Session, event: CompareEvent): Step {
     (compare.sources === before.sources && compare.choices.open === before.choices.open);
   const next = {
     ...withCompare(session, compare),
-    ...(event.type !== "compare/arrived" && SETTLED),
+    ...(event.type !== "compare/arrived" && { ...SETTLED, lastExplore: session.lastExplore }),
     ...(isOpen
       ? { page: { ...page, at: isSamePair ? page.at : null } }
       : { ...NO_INPUTS, page: COMPARE_PAGE }),
@@ -280,11 +303,18 @@ function openEntry(session: Session, { fragment, state }: Entry): Session {
   return { ...opened, lastVerify };
 }
 
-function follow(session: Session, fragment: string, isTab: boolean, view: SessionView): Session {
+/** Verify and Explore reopen where the user left them. */
+function openTab(session: Session, fragment: string, view: SessionView): Session {
+  const { tab } = parsePage(session.site, fragment);
+  const lastExplore = session.page.tab === "explore" ? entryOf(session, view) : session.lastExplore;
+  const last = tab === "verify" ? session.lastVerify : tab === "explore" && lastExplore;
+  return { ...(last ? openEntry(session, last) : follow(session, fragment, view)), lastExplore };
+}
+
+function follow(session: Session, fragment: string, view: SessionView): Session {
   const { tab, subject } = parsePage(session.site, fragment);
   const { lastVerify, run } = session;
-  if (tab === "verify")
-    return openEntry(session, (isTab && lastVerify) || { fragment, state: { chooser: "user" } });
+  if (tab === "verify") return openEntry(session, { fragment, state: { chooser: "user" } });
   // A link that Assay offers to another run only illustrates something.
   const chooser = isSameRun(subject, view.page.subject) ? (run?.chooser ?? "guess") : "example";
   return { ...openEntry(session, { fragment, state: { chooser } }), lastVerify };
@@ -308,7 +338,8 @@ function contextOf(session: Session, event: IntakeEvent, view: SessionView): Int
   if (view.isHome) return { chosen: null, likely: defaultSubject(typed.lab), typed };
   const { subject } = view.page;
   const isLabStated = run ? isLasting(run) : submission?.likely?.isLabStated === true;
-  return { chosen: chosenRunOf(session), likely: subject && { ...subject, isLabStated }, typed };
+  const likely = subject && { ...subject, isLabStated };
+  return { chosen: chosenRunOf(session), likely, form: session.form };
 }
 
 /** Works out all that the page shows, and asks for the jobs that this takes. */
@@ -325,6 +356,7 @@ export function deriveView(session: Session, need: Need<SessionEvent>) {
   const inOtherTab = { ...page, subject, guess, ...(isCompare && { files }) };
   return {
     check,
+    form: deriveForm(session.form, check, site, need),
     comparison,
     /** The state of the open tab. */
     page: isVerify ? { ...check.page, at: page.at, parseErrors: page.parseErrors } : inOtherTab,
@@ -332,7 +364,7 @@ export function deriveView(session: Session, need: Need<SessionEvent>) {
     isReading: reading.isPending,
     /** The hashes of a pasted log, while the user has to choose one. */
     hashChoices: reading.result?.type === "choices" ? reading.result : null,
-    /** The dropped files, while they wait for the user to correct the typed flags. */
+    /** The dropped files, while they wait for the user to complete the run. */
     waiting: reading.result?.type === "waiting" && intake?.type === "dropped" ? intake : null,
     /** What went wrong with the last action or the submission. */
     alert: describeJobError(reading.error) ?? session.notice ?? check.failure,

@@ -278,6 +278,16 @@ test("a leader that is cut off is replaced, and looks for a leader", () => {
   ]);
 });
 
+test("an episode says when a former leader joins the search", () => {
+  const flags =
+    "--seed 7 --nodes 3 --rounds 1000 --proposals 3 --partition 0,1,0,2,1,0,2,0 --outage 300,1000,1,2,300,1000,2,1";
+  const { listed } = episodesOf(scenarioOfFlags(findLab("zab"), flags));
+  expect(listed.find(({ title }) => title.includes("for a leader"))).toMatchObject({
+    title: "Node 0 looks for a leader, and later nodes 1 and 2 too",
+    sentences: expect.arrayContaining(["Node 2 joins the search in tick 555."]),
+  });
+});
+
 test("only a node whose epoch a majority accepts is said to lead it", () => {
   const titles = byKind(episodesOf(scenarioById(findLab("zab"), "K04")), "leadership").map(
     ({ title }) => title,

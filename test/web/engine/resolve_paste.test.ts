@@ -337,6 +337,8 @@ test("a listing's command decides its scenario", async () => {
 
 test.each([
   ["build failed\nexit status 2", "Found no flags, SHA-256 hash or hex listing in this text."],
+  ["ab".repeat(32).slice(1), "This hash has 63 hex digits, but a SHA-256 has 64."],
+  [`./zabctl --seed 1\n${"ab".repeat(32)}c  -`, "This hash has 65 hex digits"],
   ["00112233445566778899", "Found no flags"],
   [hex(DUMP).slice(0, 99), "odd number of hex digits"],
   [

@@ -12,6 +12,8 @@ import { labPreviews } from "../../../src/report/links/lab_previews.ts";
 import { defaultSubject, EMPTY_STATE, fragmentOf } from "../../../src/report/links/page_url.ts";
 import { exampleFiles } from "../../../src/web/model/compare/example_files.ts";
 import { looseRoot } from "../../../src/web/model/roots.ts";
+import { decideRun } from "../../../src/web/model/run_draft.ts";
+import type { RunForm } from "../../../src/web/model/session/run_form.ts";
 import { newId } from "../../../src/web/model/session/store.ts";
 import type { SessionEvent } from "../../../src/web/model/session.ts";
 import { dumpWith } from "../../support/bugs.ts";
@@ -95,6 +97,7 @@ const FILES = {
   "1.sav": "SAVE1 ok",
   "2.sav": "SAVE2 ok",
   "magic.ksy": layoutAfter("contents: SAVE"),
+  "outer.ksy": "meta: {id: outer, imports: [magic]}\nseq: [{id: all, type: save}]",
   "plain.ksy": layoutAfter("size: 4"),
 };
 
@@ -175,6 +178,37 @@ const COMPARE_ACTIONS: Record<string, Action> = {
   "own link": (browser) => browser.dispatch({ type: "linked", fragment: browser.entry.fragment }),
 };
 
+/** Uses one of the form's controls, if the form is open. */
+const inForm = (event: (form: RunForm) => SessionEvent) => (browser: FakeBrowser) => {
+  const { form } = browser.view;
+  if (form?.isOpen && form.lab !== null) browser.dispatch(event(form));
+};
+const setField = (parameter: string, changes: (selected: object) => object) =>
+  inForm(({ draft: { selected, lab } }) => {
+    const before = selected ?? defaultSubject(lab);
+    return { type: "form/field", parameter, subject: { ...before, ...changes(before) } };
+  });
+const setNodes = (nodes: string) =>
+  setField("nodes", ({ parameters }) => ({ scenario: null, parameters: { ...parameters, nodes } }));
+
+const FORM_ACTIONS: Record<string, Action> = {
+  change: send({ type: "form/opened" }),
+  close: inForm(() => ({ type: "form/closed" })),
+  "select Raft": inForm(() => ({ type: "form/lab", lab: "raft" })),
+  "select D": inForm(() => ({ type: "form/scenario", id: "D" })),
+  "other flags": inForm(() => ({ type: "form/scenario", id: null })),
+  "5 nodes": setNodes("5"),
+  "after 9": setField("after", () => ({ after: "9" })),
+  "enter flags": inForm(() => ({ type: "form/flags", flags: OWN.flags })),
+  "enter nonsense": inForm(() => ({ type: "form/flags", flags: "--sed 1" })),
+  "erase flags": inForm(() => ({ type: "form/flags", flags: "" })),
+  Check: inForm(() => ({ type: "form/submitted" })),
+  "you ran D": (browser) => {
+    const { form, check } = browser.view;
+    if (check.guess && form?.lab && !form.isOpen) browser.dispatch({ type: "form/guess", id: "D" });
+  },
+};
+
 const inExplore = (how: string) => (browser: FakeBrowser) => {
   browser.dispatch({ type: "followed", fragment: "#explore" });
   browser.dispatch({ type: "changed", changes: { subject: run("A") }, how });
@@ -205,6 +239,7 @@ const ACTIONS: Record<string, Action> = {
   }),
   "ZAB's page": send({ type: "linked", fragment: "#verify?lab=zab" }),
   ...COMPARE_ACTIONS,
+  ...FORM_ACTIONS,
   example: send({ type: "example", subject: run("A") }),
   "choose A": send({ type: "chose", run: { subject: run("A"), chooser: "user" } }),
   "choose Raft": send({ type: "chose", run: { subject: run("D", "raft"), chooser: "user" } }),
@@ -328,6 +363,18 @@ test.each([
   ["zab-B.out, reload", "zab-B.out asked"],
   ["choose A, zab-B.out", "zab-B.out mismatch A"],
   ["zab-A.bin, run.sh", "zab-A.bin mismatch D"],
+  // A file is checked against the form's run if that is complete, and otherwise waits.
+  ["choose A, wrong.bin, change, other flags, 5 nodes, zab-A.bin", "zab-A.bin mismatch flags"],
+  ["choose A, wrong.bin, change, after 9, zab-A.bin", "zab-A.bin mismatch A"],
+  ["choose A, wrong.bin, change, select Raft, zab-A.bin", "waiting"],
+  ["choose A, wrong.bin, change, select Raft, raft.bin, select D", "raft.bin match D"],
+  ["choose A, wrong.bin, change, select Raft, close, zab-A.bin", "zab-A.bin match A"],
+  ["choose A, wrong.bin, change, enter flags, own.bin", "own.bin match flags"],
+  ["choose A, wrong.bin, change, enter nonsense, own.bin, enter flags", "waiting"],
+  ["own.bin, select D, zab-A.bin", "zab-A.bin mismatch D"],
+  ["own.bin, enter flags, Check", "own.bin match flags"],
+  ["own.bin, enter nonsense, erase flags, zab-D.bin", "zab-D.bin match D?"],
+  ["zab-A.bin, you ran D, zab-A.bin", "zab-A.bin mismatch D"],
   // Every entry keeps its own result.
   ["own.bin, link", "the linked dump mismatch A"],
   ["own.bin, link, back", "own.bin asked"],
@@ -351,7 +398,7 @@ test.each([
   ["choose A, zab-A.bin, empty.bin", "prompt", "empty.bin is empty"],
   ["zab-A.bin, paste nonsense", "zab-A.bin match A?", "Found no flags"],
   ["dump with a typo", "home", "doesn't support --sed"],
-  ["type nonsense, paste hash", "home", "Correct or remove your flags"],
+  ["type nonsense, paste hash", "home", "Complete or correct your run"],
   ["ZAB's page, Raft's set", "prompt", "dumps of raft, but you chose zab"],
   ["choose A, large.bin, reload", "prompt", "no longer has large.bin. Drop it again"],
 ])("%s shows %s, and an error until the next action", async (actions, verdict, error) => {
@@ -454,9 +501,11 @@ test.each([
   ["plain.ksy, saves, texts, reload", expect.stringMatching(/ line.* plain.ksy aside$/)],
   ["plain.ksy, saves, texts, reload, apply layout", "v1.txt v2.txt match plain.ksy"],
   ["plain.ksy, saves, large pair, reload, texts", expect.stringMatching(/ plain.ksy aside$/)],
-  // A layout that comes with files replaces the old one. On its own, it may be an import.
+  // A layout that comes with files replaces the old one. So does one on its own.
   ["saves with a layout, texts with a layout", "v1.txt v2.txt match plain.ksy"],
-  ["saves with a layout, plain.ksy", expect.stringMatching(/magic.ksy plain.ksy$/)],
+  ["saves with a layout, plain.ksy", "1.sav 2.sav match plain.ksy"],
+  ["saves with a layout, outer.ksy", expect.stringMatching(/magic.ksy outer.ksy$/)],
+  ["outer.ksy, magic.ksy", "outer.ksy magic.ksy"],
   // Every entry keeps its own result.
   ["old link, folders, back", OLD_PAIR],
   ["old link, clear, back", OLD_PAIR],
@@ -523,6 +572,14 @@ test("an entry keeps the place where the user left it, and the next one doesn't"
   expect(await placeAfter("choose A, scroll, explore, back")).toMatchObject({ scrollY: 900 });
 });
 
+test.each([
+  ["compare, explore", 9],
+  ["verify, explore", 9],
+  ["verify, zab-D.bin, explore", null],
+])("after selecting a tick and then %s, Explore is at tick %s", async (actions, tick) => {
+  expect((await browse(`explore A, select a tick, ${actions}`)).view.page.tick).toBe(tick);
+});
+
 test("a failed job runs again after the next action", async () => {
   const browser = await browse("choose A");
   const { engine } = browser;
@@ -542,6 +599,7 @@ const MOVE = fc.tuple(
     fc.constantFrom(...Object.keys(ACTIONS)),
     fc.constantFrom(...Object.keys(FILES), "back"),
     fc.constantFrom(...Object.keys(COMPARE_ACTIONS)),
+    fc.constantFrom(...Object.keys(FORM_ACTIONS)),
   ),
   fc.array(fc.nat(5), { maxLength: 6 }),
 );
@@ -580,6 +638,56 @@ sampled("after any events, the verdict is that of a fresh session", 300, (sample
     samples,
   ),
 );
+
+const DUMPS = ["zab-A.bin", "zab-D.bin", "own.bin", "wrong.bin", "raft.bin", "hash.txt"];
+
+sampled("once the user has entered a run, no verdict is shown for another", 200, (samples) =>
+  fc.assert(
+    fc.asyncProperty(
+      fc.constantFrom("choose A, wrong.bin, change", "zab-A.bin, change", "own.bin"),
+      fc.array(
+        fc.tuple(
+          fc.constantFrom(...Object.keys(FORM_ACTIONS), ...DUMPS),
+          fc.array(fc.nat(5), { maxLength: 6 }),
+        ),
+        { maxLength: 10, size: "max" },
+      ),
+      async (start, moves) => {
+        const browser = await browse(start);
+        /** Undefined until the user enters something; null while that is incomplete. */
+        let entered: object | null | undefined;
+        const expectEntered = () => {
+          const { form, check } = browser.view;
+          // The report on a guess stays beside its own dropdown.
+          const isShown = check.result && !form.isUnconfirmed && form.entered?.stage !== "guessed";
+          if (isShown && entered !== undefined) expect(check.subject).toEqual(entered);
+        };
+        for (const [action, finished] of moves) {
+          const before = browser.controller.session;
+          ACTIONS[action](browser);
+          const { session } = browser.controller;
+          if (action in FORM_ACTIONS && session !== before) {
+            const decision = session.form && (await decisionOf(session.form, browser));
+            entered = session.form === null ? undefined : (decision.subject ?? null);
+          }
+          expectEntered();
+          for (const choice of finished) {
+            await browser.finish(choice);
+            expectEntered();
+          }
+        }
+        await browser.settle();
+        expectEntered();
+      },
+    ),
+    samples,
+  ),
+);
+
+async function decisionOf({ draft, question }, { engine }: FakeBrowser) {
+  const lab = await engine("lab", { lab: draft.lab });
+  return decideRun(draft, { labs: SITE.labs, lab, question, sha256: null });
+}
 
 function isMatchInCompare({ view: { comparison } }: FakeBrowser): boolean {
   return (comparison.whole ?? comparison.compared?.report)?.verdict === "match";

@@ -18,8 +18,12 @@ export interface ComparedDrop {
   readonly proto: readonly InputLayout[];
 }
 
-/** Sorts and reads a drop. Throws if Compare can't use all of it. */
-export async function readComparedDrop(roots: readonly Root[], slot: Slot): Promise<ComparedDrop> {
+/** Sorts and reads a drop. Layouts that come alone may keep `open` ones. Throws if it can't use all. */
+export async function readComparedDrop(
+  roots: readonly Root[],
+  slot: Slot,
+  open: readonly InputLayout[] = [],
+): Promise<ComparedDrop> {
   // Only top-level files can be options. Those in a folder are compared, as in `assay diff`.
   const isFor = (option: Slot, pattern: RegExp) => (root: Root) =>
     slot === null ? !root.isFolder && pattern.test(root.name) : slot === option;
@@ -29,10 +33,15 @@ export async function readComparedDrop(roots: readonly Root[], slot: Slot): Prom
   const mayHaveProto = slot !== null || others.length > 2;
   const protos = mayHaveProto ? others.filter(isFor("proto", /\.proto$/i)) : [];
   const { files, folders } = arrange(others.filter((root) => !protos.includes(root)));
+  let texts = await Promise.all(filesOfRoots(layouts).map(readNamedText));
+  if (others.length === 0 && open.length > 0) {
+    const { addLayouts } = await import("../../../files/formats/kaitai/layout/main_layout.ts");
+    texts = addLayouts(open, texts);
+  }
   return {
     folders,
     files: await Promise.all(files.map(({ file, name }) => readInputFile(file, name))),
-    layouts: await Promise.all(filesOfRoots(layouts).map(readNamedText)),
+    layouts: texts,
     proto: await Promise.all(filesOfRoots(protos).map(readNamedText)),
   };
 }

@@ -160,14 +160,13 @@ function afterArrival({ sources, choices }: CompareInputs, arrival: Arrival): Ch
   // Other files don't inherit options such as `ignore`, which could hide their differences.
   const isNewComparison = !isRepeated && (folders !== null || b !== undefined);
   const kept = isNewComparison ? suppliedOptions(choices) : choices;
-  // On its own, a layout may be an import of the open one. With files, it describes them.
+  // A layout or schema that comes with files describes them alone.
   const isDescribed = layouts.length + proto.length > 0;
   const base = isDescribed && (folders ?? a) ? withoutDescriptions(kept.options) : kept;
-  const byName = new Map([...base.layouts, ...layouts].map((layout) => [layout.name, layout]));
   const change = {
-    layouts: [...byName.values()],
+    layouts: base.layouts,
     ...(isRepeated && withSameLayouts(choices)),
-    ...(layouts.length > 0 && { layoutsFor: null }),
+    ...(layouts.length > 0 && { layouts, layoutsFor: null }),
     options: { ...base.options, ...(proto.length > 0 && { proto }) },
   };
   if (folders !== null) return { ...change, sources: { kind: "folders", folders } };

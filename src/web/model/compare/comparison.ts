@@ -44,7 +44,7 @@ export function deriveCompare(
 ): CompareOutcome {
   const replacing = served.filter(({ replaces }) => replaces !== null).map(({ id }) => id);
   const [incoming] = inputs.choices.incoming;
-  if (incoming !== undefined) need(arrivalJob(incoming));
+  if (incoming !== undefined) need(arrivalJob(incoming, inputs.choices.layouts));
   if (incoming !== undefined || inputs.choices.refusal !== null)
     return { error: inputs.choices.refusal };
   const applies = doLayoutsApply(inputs, need);
@@ -176,23 +176,23 @@ function linkJob(key: string, set: LinkedSet): Job<PackedLink> {
   return { key, run: async () => (await import("./packed_files.ts")).packLink(set) };
 }
 
-function arrivalJob(incoming: Incoming): Job<Arrival, CompareEvent> {
+function arrivalJob(incoming: Incoming, open: FileSet["layouts"]): Job<Arrival, CompareEvent> {
   const toEvent = (arrival: Arrival) =>
     ({ type: "compare/arrived", id: newId(), arrival }) as const;
   return {
-    key: jobKey("arrival", incoming.id),
-    run: () => read(incoming),
+    key: jobKey("arrival", incoming.id, open),
+    run: () => read(incoming, open),
     toEvent,
     toFailureEvent: (error) => toEvent({ refusal: describeJobError(error) ?? "" }),
   };
 }
 
-async function read(incoming: Incoming): Promise<Arrival> {
+async function read(incoming: Incoming, open: FileSet["layouts"]): Promise<Arrival> {
   if ("arrival" in incoming) return incoming.arrival;
   if ("roots" in incoming) {
     const { roots, slot = null } = incoming;
     const { readComparedDrop } = await import("../session/readers.ts");
-    return { drop: await readComparedDrop(roots, slot), slot };
+    return { drop: await readComparedDrop(roots, slot, open), slot };
   }
   const { unpackFiles } = await import("./packed_files.ts");
   return unpackFiles(incoming.link).then(

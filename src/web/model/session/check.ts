@@ -67,6 +67,8 @@ export interface SubmissionCheck extends Interpreted {
   readonly result: VerifyResult | RunLogReport | null;
   readonly error: JobError | null;
   readonly run: RunStatus;
+  /** The run of the check in a built-in lab; null until that lab has loaded. */
+  readonly subject: Subject | null;
 }
 
 /** At most one of these is set. */
@@ -85,6 +87,7 @@ const UNCHECKED = {
   result: null,
   error: null,
   run: "known",
+  subject: null,
 } as const;
 
 /** Restores the submission, recognises its run if necessary, and checks it. */
@@ -121,8 +124,8 @@ export function checkInputs(
     },
   };
   if (input === null || subject === null) return { ...known, ...UNCHECKED };
-  if (known.named !== null) return { ...known, ...UNCHECKED, run: "asked" };
   if (isBuiltIn(site, subject)) return { ...known, ...checkBuiltIn(known, subject, site, need) };
+  if (known.named !== null) return { ...known, ...UNCHECKED, run: "asked" };
   const ofCustom = customLabOf(site, subject) ? checkCustom(submitted, subject, need) : IDLE;
   // A wrong output may equal another case's recording, so only the user can confirm such a match.
   const isAsked = guess !== null && ofCustom.result?.verdict === "match";
@@ -167,7 +170,7 @@ function linkTo({ dump, runLog, sha256 }: Interpreted, isCustom: boolean): Parti
 }
 
 function checkBuiltIn(
-  known: Interpreted & Pick<SubmissionCheck, "recognised" | "guess" | "page">,
+  known: Interpreted & Pick<SubmissionCheck, "recognised" | "guess" | "page" | "named">,
   requested: Subject,
   site: Site,
   need: Need,
@@ -176,13 +179,14 @@ function checkBuiltIn(
   const lab = need(labJob(requested.lab)).result;
   const { subject, errors } =
     lab === null ? { subject: null, errors: [] } : subjectInLab(lab, requested);
+  if (known.named !== null) return { ...UNCHECKED, subject, run: "asked" as const };
   if (subject === null || errors.length > 0) {
     return { ...UNCHECKED, run: runStatusOfDump(recognised, null, false) };
   }
   if (runLog !== null) {
     const ofLog = checkRunLog(need, subject, runLog);
     const run = runStatusOfLog(recognised, ofLog.confirmsGuess, ofLog.isDiagnosing);
-    return { ...UNCHECKED, ofLog, result: ofLog.reported, error: ofLog.error, run };
+    return { ...UNCHECKED, subject, ofLog, result: ofLog.reported, error: ofLog.error, run };
   }
   if (dump?.sha256) {
     const { sha256: name, bytes } = dump;
@@ -206,7 +210,7 @@ function checkBuiltIn(
   });
   const { verified, error, isDiagnosing } = ofDump;
   const run = runStatusOfDump(recognised, verified?.report ?? null, isDiagnosing);
-  return { ...UNCHECKED, ofDump, result: verified, error, run };
+  return { ...UNCHECKED, subject, ofDump, result: verified, error, run };
 }
 
 function checkCustom(

@@ -7,6 +7,7 @@ import type { PasteAction, PasteContext } from "../../engine/resolve_paste.ts";
 import { DUMP } from "../classify.ts";
 import { readPaste } from "../paste/read_paste.ts";
 import { chooseLabForText, labOfCommand, parseSubject } from "../run_command.ts";
+import { decideRun, labOfDraft } from "../run_draft.ts";
 import type { CallEngine } from "./jobs.ts";
 import { holdFile, submitFile } from "./read_file.ts";
 import { inServedLab, type Site } from "./site.ts";
@@ -41,7 +42,7 @@ export async function readText(
   const pasteContext = describePage({ ...context, chosen }, site);
   const action = known ?? (await interpretPaste(text, pasteContext, engine));
   if (stated === "invalid" && action.kind !== "link" && action.kind !== "flags")
-    throw new Error("Correct or remove your flags, then paste this again.");
+    throw new Error("Complete or correct your run, then paste this again.");
   const { likely } = context;
   const runOf = (subject: Subject | null): ChosenRun | null =>
     subject === null ? chosen : { subject, chooser: "flags" };
@@ -82,8 +83,17 @@ export async function readText(
   }
 }
 
-/** The run for a new submission: that of the typed flags, or else the one already chosen. */
-export async function statedRun({ chosen, typed }: IntakeContext, site: Site, engine: CallEngine) {
+/** The run for a new submission: that of the form or the typed flags, or else the one chosen before. */
+export async function statedRun(
+  { chosen, typed, form }: IntakeContext,
+  site: Site,
+  engine: CallEngine,
+): Promise<ChosenRun | "invalid" | null> {
+  if (form && form.stage !== "sent") {
+    const lab = await engine("lab", { lab: labOfDraft(form.draft, site.labs) });
+    const decision = decideRun(form.draft, { ...form, labs: site.labs, lab, sha256: null });
+    return decision.kind === "run" ? { subject: decision.subject, chooser: "user" } : "invalid";
+  }
   const labs = [...site.served, ...site.labs];
   if (!typed?.text.trim() || readPaste(typed.text, labs).kind !== "flags") return chosen;
   const lab = labs.find(({ id }) => id === typed.lab) ?? null;

@@ -7,6 +7,7 @@ import {
 import type { HashChoice, LoggedFailures } from "../../engine/log_choices.ts";
 import type { InputFile, SetDump } from "../../engine/protocol.ts";
 import type { Appearance } from "../classify.ts";
+import type { EnteredRun } from "./run_form.ts";
 import type { LikelyRun } from "./site.ts";
 import type { Held } from "./store.ts";
 
@@ -116,9 +117,11 @@ export interface IntakeContext {
   /** The open run, or the lab that the home page has selected. */
   readonly likely: LikelyRun | null;
   readonly typed?: TypedText;
+  /** Until it is sent, it overrides `chosen`. */
+  readonly form?: EnteredRun | null;
 }
 
-/** The text in the home page's box or in Verify's field for flags, and the lab selected there. */
+/** The text in the home page's box, and the lab selected there. */
 export interface TypedText {
   readonly lab: string;
   readonly text: string;

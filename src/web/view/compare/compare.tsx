@@ -31,6 +31,8 @@ export function CompareView() {
   const isComplete = !isPair || !files.includes(null);
   // The paste fields stay visible, so that the user can go on typing.
   const hasPasted = files.some((file) => file?.isPasted);
+  // Above a refusal, the earlier files' names would seem to be those of the refused ones.
+  const isNamed = !hasPasted && choices.refusal === null;
   const [a, b] = (comparison.set ?? NO_FILES).files;
   const layoutNames = layouts.map(({ name }) => name).join(", ");
   return (
@@ -67,8 +69,8 @@ export function CompareView() {
         {isComplete && (
           <details class="pair asked">
             <summary>
-              {!hasPasted && <SourceNames {...{ sources }} />}{" "}
-              <span class="link">{hasPasted || !isPair ? "Options" : "change"}</span>
+              {isNamed && <SourceNames {...{ sources }} />}{" "}
+              <span class="link">{isNamed && isPair ? "change" : "Options"}</span>
             </summary>
             <span class="actions">
               {isPair && !hasPasted && (
@@ -92,9 +94,7 @@ export function CompareView() {
         {(layouts.length > 0 || (compared?.read_as === "bytes" && !compared.paste_errors)) && (
           <div class="actions">
             {(layouts.length === 0 || edited !== null || layoutError !== undefined) && (
-              <SlotButton slot="layout">
-                {layouts.length === 0 ? "Choose a layout…" : "Add a layout…"}
-              </SlotButton>
+              <SlotButton slot="layout">Choose a layout…</SlotButton>
             )}
             <LayoutButtons {...{ edited, onEdit }} />
           </div>

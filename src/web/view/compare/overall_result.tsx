@@ -6,13 +6,13 @@ import { useCompare } from "./use_compare.ts";
 
 /** The verdict on folders, on several files, or in a link to a part of them. */
 export function OverallResult() {
-  const { sources, comparison, act } = useCompare();
+  const { sources, choices, comparison, act } = useCompare();
   const { whole, folders, peers, open } = comparison;
   if (folders?.isPending || peers?.isPending)
     return <Working percent={folders?.percent ?? null}>Comparing the files…</Working>;
   const linked = sources.kind === "pair" ? sources.linked : undefined;
   const held = linked?.files.some((file) => file !== null) ? "only two" : "none";
-  const linkNote = linked && (
+  const linkNote = linked && choices.refusal === null && (
     <p class="note" role="status">
       {whole
         ? `This overall result comes from the link, which has ${held} of the files.`

@@ -38,10 +38,13 @@ export function ShareComparison(props: ShareProps) {
 
 /** Offers the link and the report. A matching pair never stands for a larger comparison. */
 function ShareResult({ comparison, files, diagnosed, isDiagnosing }: ShareProps) {
-  const { compared, whole, set = NO_FILES } = comparison;
+  const { compared, folders, whole, set = NO_FILES } = comparison;
   const { text = null, hasFiles = false } = comparison.link ?? {};
   const link = text && addressOf({ tab: "compare", files: text });
-  const options = describeOptions(set, whole);
+  const { layout_error: layoutError } = compared ?? folders?.result ?? {};
+  const options = describeOptions(layoutError ? { ...set, layouts: [] } : set, whole);
+  if (layoutError) options.push(`compared without the layout, which can't be read: ${layoutError}`);
+  const [headline = "", ...details] = folders?.result?.lines ?? whole?.lines ?? [];
   const hasLayout = set.layouts.length > 0;
   const holds =
     link === null
@@ -51,14 +54,14 @@ function ShareResult({ comparison, files, diagnosed, isDiagnosing }: ShareProps)
   // Only a built-in lab's dumps can't hold secrets. A report on other files must include neither
   // the files nor the link, which contains them.
   const embedsFiles = compared?.lab?.replacement === null && !hasLayout && whole === undefined;
-  const part = whole ? [`this pair is part of a larger comparison: ${whole.lines[0]}`] : [];
+  const part = whole ? [`this pair is part of a larger comparison: ${headline}`, ...details] : [];
   const toShare = (report: Report) => {
     const notes = [...part, ...options, ...(report.notes ?? [])];
     return { ...withLink(report, embedsFiles ? link : null), ...(notes.length > 0 && { notes }) };
   };
   const report = compared?.report;
   if (whole !== undefined && (report === undefined || report.verdict === "match")) {
-    const all = { ...whole, lines: [...whole.lines, ...options] };
+    const all = { ...whole, lines: [headline, ...details, ...options] };
     return (
       <>
         <Share {...common} text={() => textOfWhole(all)} report={() => htmlOfWhole(all)} />

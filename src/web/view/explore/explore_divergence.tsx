@@ -17,7 +17,10 @@ function describeDivergence(
   if (divergence !== null) {
     const { first, step } = divergence;
     if (kind === "scenario") return `${run} first differs in ${step_name} ${first}`;
-    const effect = `The ${noun} takes ${step > first ? "lasting " : ""}effect in ${step_name} ${step}`;
+    const effect =
+      step > first
+        ? `${run} recovers from earlier differences, but diverges for good in ${step_name} ${step}`
+        : `The ${noun} takes effect in ${step_name} ${step}${step < first ? ", in hidden state" : ""}`;
     return state === null && steps === null ? `${effect}, but every state is correct` : effect;
   }
   if (kind === "written") return `With this ${noun}, the dump is written differently`;

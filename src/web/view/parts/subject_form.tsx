@@ -4,7 +4,7 @@ import {
   type Subject,
 } from "../../../report/links/page_url.ts";
 import type { JobError, LabSummary } from "../../engine/protocol.ts";
-import { scenarioNamed } from "../../model/named_scenario.ts";
+import { scenarioNamed, withScenario } from "../../model/named_scenario.ts";
 import { useSession } from "./session.ts";
 import { SubjectFields } from "./subject_fields.tsx";
 
@@ -41,12 +41,6 @@ export function SubjectForm({
       />
     </form>
   );
-}
-
-/** Selects a scenario. Null selects other flags, starting from the current scenario's values. */
-export function withScenario(lab: LabSummary, subject: Subject, scenario: string | null): Subject {
-  const { parameters } = scenarioNamed(lab, subject.scenario) ?? subject;
-  return { ...defaultSubject(lab.id), scenario, parameters: scenario === null ? parameters : {} };
 }
 
 const OTHER_FLAGS = "";

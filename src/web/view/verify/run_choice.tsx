@@ -1,14 +1,14 @@
 import { useId, useLayoutEffect, useRef } from "preact/hooks";
 import { defaultSubject } from "../../../report/links/page_url.ts";
 import { commandOfSelection, hasFlags, labOfDraft } from "../../model/run_draft.ts";
+import type { RunForm } from "../../model/session/run_form.ts";
 import { parameterHints } from "../../model/unknown_run.ts";
 import { withoutFlagBreaks } from "../parts/marked_text.tsx";
-import { useSession } from "../parts/session.ts";
+import { choseRun, useSession } from "../parts/session.ts";
 import { SubjectFields } from "../parts/subject_fields.tsx";
 import { LabSelect, ScenarioSelect } from "../parts/subject_form.tsx";
 import { isFocusFree } from "../parts/view_focus.ts";
 import { QUESTION_ID, RunQuestion } from "./question.tsx";
-import type { RunForm } from "./run_form.ts";
 import { WaitingFiles } from "./waiting_files.tsx";
 
 const NO_SCENARIOS = { scenarios: [], unlisted: [] };
@@ -16,7 +16,7 @@ const ERRORS_ID = "run-errors";
 
 /** Lets the user choose the run to check against: as a scenario, as flags or field by field. */
 export function RunChoice({ form }: { form: RunForm }) {
-  const { session, check } = useSession();
+  const { session, check, dispatch } = useSession();
   const { question, draft, lab, decision, errors } = form;
   const element = useFormFocus(form.isRejected);
   const isTyped = hasFlags(draft);
@@ -43,19 +43,21 @@ export function RunChoice({ form }: { form: RunForm }) {
       onKeyDown={submitOnEnter}
       onSubmit={(event) => {
         event.preventDefault();
-        form.submit();
+        dispatch({ type: "form/submitted" });
       }}
     >
       {question !== null && <RunQuestion {...question} />}
       {leadsWithFlags && flagsField}
-      {!isLabCertain && <LabSelect value={labId} onChange={(next) => form.selectLab(next.lab)} />}
+      {!isLabCertain && (
+        <LabSelect value={labId} onChange={({ lab }) => dispatch({ type: "form/lab", lab })} />
+      )}
       <ScenarioSelect
         lab={lab ?? NO_SCENARIOS}
         value={selected}
         guess={isRecognisedLab ? (question?.guess ?? null) : null}
         placeholder={lab === null ? "Loading…" : isTyped ? typedPlaceholder : "Choose a scenario…"}
         isDisabled={lab === null}
-        onChange={form.selectScenario}
+        onChange={(id) => dispatch({ type: "form/scenario", id })}
       />
       {command && (
         <code class={isTyped ? "command replaced" : "command"}>{withoutFlagBreaks(command)}</code>
@@ -69,7 +71,7 @@ export function RunChoice({ form }: { form: RunForm }) {
         hints={parameterHints(question?.recognised ?? null)}
         errorsId={ERRORS_ID}
         isLive
-        onChange={form.setField}
+        onChange={(subject, parameter) => dispatch({ type: "form/field", subject, parameter })}
       />
       <WaitingFiles />
       <p class="choices">
@@ -77,12 +79,12 @@ export function RunChoice({ form }: { form: RunForm }) {
           {run?.label ?? (isTyped || hasParameters || closest ? "Check with these flags" : "Check")}
         </button>
         {closest !== null && (
-          <button type="button" onClick={() => form.send(closest)}>
+          <button type="button" onClick={() => dispatch(choseRun(closest))}>
             Check as {isRecognisedLab ? "scenario" : closest.lab} {closest.scenario}
           </button>
         )}
         {finalState !== undefined && (
-          <button type="button" onClick={() => form.send(finalState)}>
+          <button type="button" onClick={() => dispatch(choseRun(finalState))}>
             Check the final state
           </button>
         )}
@@ -96,7 +98,8 @@ export function RunChoice({ form }: { form: RunForm }) {
   );
 }
 
-function FlagsField({ question, draft, errors, setFlags }: RunForm) {
+function FlagsField({ question, draft, errors }: RunForm) {
+  const { dispatch } = useSession();
   const isInvalid = hasFlags(draft) && errors.length > 0;
   const id = useId();
   return (
@@ -111,7 +114,9 @@ function FlagsField({ question, draft, errors, setFlags }: RunForm) {
         value={draft.flags}
         aria-invalid={isInvalid}
         aria-describedby={isInvalid ? ERRORS_ID : question ? QUESTION_ID : undefined}
-        onInput={({ currentTarget }) => setFlags(currentTarget.value)}
+        onInput={({ currentTarget }) =>
+          dispatch({ type: "form/flags", flags: currentTarget.value })
+        }
       />
     </div>
   );

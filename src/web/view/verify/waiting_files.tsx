@@ -1,7 +1,7 @@
 import { plural } from "../../../base/text/plural.ts";
 import { dropped, useSession } from "../parts/session.ts";
 
-/** Names the files that were dropped while the flags had an error. */
+/** Names the files that were dropped while the run was incomplete or invalid. */
 export function WaitingFiles() {
   const { waiting, dispatch } = useSession();
   if (waiting === null) return null;
@@ -9,7 +9,7 @@ export function WaitingFiles() {
   const name = roots.length === 1 ? roots[0]?.name : plural(roots.length, "file");
   return (
     <p class="actions waiting" role="status">
-      Correct or remove your flags, then:
+      Complete or correct your run, then:
       <button type="button" onClick={() => dispatch(dropped(roots))}>
         Check {name}
       </button>

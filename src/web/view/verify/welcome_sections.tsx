@@ -22,11 +22,15 @@ const SHOWN_HASHES = 6;
 /** Lists a lab's first scenarios with their hashes. Each links to a page with its command. */
 export function HashesSection({ lab, Copy }: SectionProps) {
   const addressOf = (scenario: string) => fragmentOf({ subject: defaultSubject(lab.id, scenario) });
+  // Cases with an input have no flags to show. The search finds those.
+  const withFlags = lab.scenarios.filter(({ flags }) => flags !== "");
+  const shown = withFlags.slice(0, "total" in lab ? SHOWN_HASHES : undefined);
+  if (shown.length === 0) return null;
   return (
     <section aria-labelledby="hashes">
       <h2 id="hashes">Expected hashes</h2>
       {"total" in lab ? (
-        <ServedHint lab={lab} />
+        lab.replaces && <p>{`Dumps of ${lab.replaces} are checked against ${lab.id}.`}</p>
       ) : (
         <p>
           {withCourseLink("These are the hashes that the course publishes.")} All others follow{" "}
@@ -34,30 +38,18 @@ export function HashesSection({ lab, Copy }: SectionProps) {
         </p>
       )}
       <ul class="hashes" aria-label={`Scenarios of ${lab.name}`}>
-        {lab.scenarios
-          .slice(0, "total" in lab ? SHOWN_HASHES : undefined)
-          .map(({ id, title, flags, sha256 }) => (
-            <li key={id}>
-              <a href={addressOf(id)}>
-                <b>{id}</b> <span>{title}</span>
-              </a>
-              <span class="flags">{withoutFlagBreaks(flags)}</span>
-              <code>{sha256}</code>
-              <Copy text={sha256} label={`the hash of ${id}`} />
-            </li>
-          ))}
+        {shown.map(({ id, title, flags, sha256 }) => (
+          <li key={id}>
+            <a href={addressOf(id)}>
+              <b>{id}</b> <span>{title}</span>
+            </a>
+            <span class="flags">{withoutFlagBreaks(flags)}</span>
+            <code>{sha256}</code>
+            <Copy text={sha256} label={`the hash of ${id}`} />
+          </li>
+        ))}
       </ul>
     </section>
-  );
-}
-
-function ServedHint({ lab: { id, total, replaces, error } }: { lab: ServedPreview }) {
-  if (error !== null) return <p class="error">{error}</p>;
-  return (
-    <p>
-      <a href={`/v1/labs/${id}/scenarios`}>All {total} recorded hashes</a>.
-      {replaces !== null && ` Dumps of ${replaces} are checked against ${id}.`}
-    </p>
   );
 }
 
