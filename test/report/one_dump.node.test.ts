@@ -104,7 +104,7 @@ describe("a dump that differs only in which node leads", () => {
       null,
     ]);
     expect(text).toContain(
-      "  leader    Only the leader differs: it is node 3, expected node 4. Check that each broadcast goes to the peers in ascending id order.",
+      "  leader    Only the leader differs: it is node 3, expected node 4. Any change in timing or order can elect a different node. Check splitmix64",
     );
     const [{ title }] = report.diagnosis.findings;
     expect([text.includes(title), details.includes(title)]).toEqual([false, true]);

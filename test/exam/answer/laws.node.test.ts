@@ -10,6 +10,7 @@ import { renderExamText } from "../../../src/exam/text/exam_text.ts";
 import { scenarioOfFlags } from "../../../src/labs/define.ts";
 import { variantsOf } from "../../../src/labs/parts/bug.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
+import { firstDivergenceOf } from "../../../src/report/dump/rebuilt_dump.ts";
 import { servedCauseIndex } from "../../support/cause_index.ts";
 import { DEEP_SEED, integrationRows } from "../../support/deep.ts";
 import { expectSameAdviceInExam } from "./advice_law.ts";
@@ -208,10 +209,13 @@ const LAWS = {
     );
     // A correct hash doesn't say what is wrong with the dump, so advice on the encoding stays.
     const { leadKind, failure } = chooseAnswer(exam);
+    const first = firstDivergenceOf(failure?.report ?? null);
+    const narrowed =
+      (first?.underlying_row ?? first?.culprit)?.id === row?.id && first?.corrected_advice;
     const allowed =
       leadKind === "dump"
         ? failure.report.first_divergence?.culprit?.encoding_text
-        : `${row?.culprit} ${row?.exception?.advice}`;
+        : `${row?.culprit} ${row?.exception?.advice} ${narrowed}`;
     for (const [, advice] of log.matchAll(/^ +runbook .*?".*?".*?: (.*)/gm))
       expect(allowed).toContain(advice);
   },

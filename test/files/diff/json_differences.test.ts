@@ -91,7 +91,12 @@ const STEPS = [1, 2, 3].map((pc) => `{"pc":${pc},"gas":"0x${pc}","refund":0}\n`)
 
 test.each([
   ["a missing field", /,"refund":0/g, "", "line[].refund is missing in all 3 lines"],
-  ["an added field", /"gas"/g, '"op":1,"gas"', "line[].op is there, but not expected, in all 3 lines"],
+  [
+    "an added field",
+    /"gas"/g,
+    '"op":1,"gas"',
+    "line[].op is there, but not expected, in all 3 lines",
+  ],
   ["the same value", /"refund":0/g, '"refund":1', "line[].refund is 1, expected 0, in all 3 lines"],
   [
     "numbers as text",
