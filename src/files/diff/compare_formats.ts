@@ -262,13 +262,10 @@ export async function parseText(
 ): Promise<ParsedText> {
   const { rows } = detectFormats([content.bytes, content.bytes], settings);
   const options = parseOptionsOf(settings, runContext);
-  const { read } = await parseInFirstFormat(
-    [content, content],
-    [...rows(), TEXT_ROW],
-    options,
-    runContext,
-  );
-  const { row, trees, selection } = read as ParsedFiles;
+  const parse = async (tried: Iterable<FormatRow>) =>
+    (await parseInFirstFormat([content, content], tried, options, runContext)).read;
+  const { row, trees, selection } =
+    (await parse(rows())) ?? ((await parse([TEXT_ROW])) as ParsedFiles);
   return { format: row.name, tree: trees[0], scope: selection.root };
 }
 

@@ -86,9 +86,9 @@ export class MaskedFile extends TextMask {
   readonly uncompared = new Set<string>();
   readonly unparsed: Span[] = [];
   readonly isPlain: boolean;
+  readonly parsed: ParsedText;
   private readonly compared = new Set<string>();
   private ignoredCount = 0;
-  private readonly parsed: ParsedText;
   private readonly counter: YieldCounter;
 
   constructor(parsed: ParsedText, secrets: Secrets, counter: YieldCounter) {

@@ -1,5 +1,7 @@
+import { countLines } from "../../../base/text/input_text.ts";
 import type { CustomLab } from "../../../custom_labs/custom_lab.ts";
 import type { CompareSettings } from "../../../files/diff/files_findings.ts";
+import type { FormatDiff } from "../../../files/diff/format_diff.ts";
 import { detectFormats } from "../../../files/formats/index.ts";
 import { compareLabDumps } from "../check_custom.ts";
 import { findSecrets } from "./find_secrets.ts";
@@ -22,10 +24,20 @@ export async function maskOutputs(
   const files = [expected ?? new Uint8Array(), actual ?? (expected as Uint8Array)] as const;
   const { contents, binary } = detectFormats(files, settings);
   if (layout !== null || binary.length > 0 || contents[0].encoding === null) return [null, null];
-  const { text } =
-    expected && actual ? await compareLabDumps(files, null, settings) : { text: null };
-  const masks = text
-    ? (await maskDiff(text, settings)).masked
-    : await findSecrets(contents, settings, null);
-  return [expected && (masks?.[0].quote() ?? null), actual && (masks?.[1].quote() ?? null)];
+  const quote = (masks: FormatDiff["masked"]): Outputs => [
+    expected && (masks?.[0].quote() ?? null),
+    actual && (masks?.[1].quote() ?? null),
+  ];
+  const masks = await findSecrets(contents, settings, null);
+  const shown = quote(masks);
+  // Comparing is slow, and changes nothing for JSON of the same shape, unless a secret recurs: that
+  // may be the wrong value, which must stay visible.
+  const isUnsure =
+    countLines(files[0]) !== countLines(files[1]) ||
+    masks.some(
+      (mask) => mask.parsed.format !== "json" || mask.unparsed.length > 0 || mask.hasRecurrence,
+    );
+  const { text = null } =
+    expected && actual && isUnsure ? await compareLabDumps(files, null, settings) : {};
+  return text ? quote((await maskDiff(text, settings)).masked) : shown;
 }

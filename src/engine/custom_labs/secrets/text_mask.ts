@@ -55,6 +55,8 @@ export class TextMask {
   /** The bytes as characters, for searches. */
   readonly text: string;
   readonly secrets: Secrets;
+  /** Whether a quote has masked a secret outside the covered bytes. */
+  hasRecurrence = false;
   private readonly covered: Uint8Array;
 
   constructor(bytes: Uint8Array, secrets: Secrets) {
@@ -88,10 +90,14 @@ export class TextMask {
     const parts: Uint8Array[] = [];
     let shownFrom = start;
     for (let at = start; at < end; ) {
-      if (!this.isCovered(at)) this.cover(at, at + this.secrets.lengthAt(this.text, at));
       if (!this.isCovered(at)) {
-        at++;
-        continue;
+        const length = this.secrets.lengthAt(this.text, at);
+        if (length === 0) {
+          at++;
+          continue;
+        }
+        this.cover(at, at + length);
+        this.hasRecurrence = true;
       }
       parts.push(this.bytes.subarray(shownFrom, at), STARS);
       while (at < end && this.isCovered(at)) at++;
