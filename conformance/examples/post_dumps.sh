@@ -883,7 +883,7 @@ read_instructions() {
 # fetch_batch PATH...: sets `batch` to some of these inputs in quoted base64, with null for any that
 # the oracle left out. Each PATH is percent-encoded.
 fetch_batch() {
-  local IFS=$'\n' path paths=
+  local path paths=
   for path; do
     # Escape backslashes, quotes and control characters for JSON.
     path=${path#*&path=}
