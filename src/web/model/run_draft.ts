@@ -48,6 +48,16 @@ export interface RunDraft {
   readonly flags: string;
 }
 
+/** The state of that form, once the user has used it. New inputs for Verify discard it. */
+export interface EnteredRun {
+  readonly draft: RunDraft;
+  /** Stored because choosing a run ends the question, even if the engine then rejects that run. */
+  readonly question: Question | null;
+  /** `guessed` is a choice in the report's dropdown. `submitted` lasts until the lab has loaded. */
+  readonly stage: "guessed" | "editing" | "submitted" | "rejected" | "sent";
+  readonly errors: JobError["items"];
+}
+
 /** What the form's primary button does with a draft. */
 export type RunDecision =
   | { readonly kind: "empty" }

@@ -14,6 +14,7 @@ import {
   stepCompare,
 } from "./compare/compare_inputs.ts";
 import { type CompareOutcome, deriveCompare } from "./compare/comparison.ts";
+import type { EnteredRun } from "./run_draft.ts";
 import { checkInputs } from "./session/check.ts";
 import { restoreComparison, saveComparison } from "./session/compare_entry.ts";
 import {
@@ -26,7 +27,7 @@ import {
 import { type Intake, type IntakeEvent, intakeJob } from "./session/intake.ts";
 import { describeJobError, IDLE, type Need } from "./session/jobs.ts";
 import type { Unrecognised } from "./session/recognition.ts";
-import { deriveForm, type EnteredRun, type FormEvent, stepForm } from "./session/run_form.ts";
+import { deriveForm, type FormEvent, stepForm } from "./session/run_form.ts";
 import { firstLab, isBuiltIn, parsePage, type Site } from "./session/site.ts";
 import { hold, type Store } from "./session/store.ts";
 import {

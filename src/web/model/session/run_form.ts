@@ -1,30 +1,19 @@
 import { defaultSubject, isSameRun, type Subject } from "../../../report/links/page_url.ts";
-import type { JobError, LabSummary } from "../../engine/protocol.ts";
+import type { LabSummary } from "../../engine/protocol.ts";
 import { withScenario } from "../named_scenario.ts";
 import {
   askAbout,
   decideRun,
   draftOfSelection,
+  type EnteredRun,
   hasFlags,
   initialDraft,
   labOfDraft,
-  type Question,
-  type RunDraft,
 } from "../run_draft.ts";
 import { prefilledSubject } from "../unknown_run.ts";
 import type { SubmissionCheck } from "./check.ts";
 import { jobKey, labJob, type Need } from "./jobs.ts";
 import type { Site } from "./site.ts";
-
-/** What the user has entered in the form for a run. New inputs for Verify discard it. */
-export interface EnteredRun {
-  readonly draft: RunDraft;
-  /** Stored because choosing a run ends the question, even if the engine then rejects that run. */
-  readonly question: Question | null;
-  /** `guessed` is a choice in the report's dropdown. `submitted` lasts until the lab has loaded. */
-  readonly stage: "guessed" | "editing" | "submitted" | "rejected" | "sent";
-  readonly errors: JobError["items"];
-}
 
 export type FormEvent =
   | { readonly type: "form/opened" | "form/closed" | "form/submitted" }

@@ -7,7 +7,7 @@ import {
 import type { HashChoice, LoggedFailures } from "../../engine/log_choices.ts";
 import type { InputFile, SetDump } from "../../engine/protocol.ts";
 import type { Appearance } from "../classify.ts";
-import type { EnteredRun } from "./run_form.ts";
+import type { EnteredRun } from "../run_draft.ts";
 import type { LikelyRun } from "./site.ts";
 import type { Held } from "./store.ts";
 
