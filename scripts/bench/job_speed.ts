@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { basename, dirname } from "node:path";
-import { selectCases } from "../../src/cli/commands/exam/cases.ts";
+import { selectCases } from "../../src/cli/examiner/cases.ts";
 import { findLab } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { runJob } from "../exam/curl_job.ts";

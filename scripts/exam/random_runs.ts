@@ -1,5 +1,5 @@
 import { sha256Hex, textSha256 } from "../../src/base/sha256.ts";
-import { failoverCases, randomCases } from "../../src/cli/commands/exam/cases.ts";
+import { failoverCases, randomCases } from "../../src/cli/examiner/cases.ts";
 import { eventFlags } from "../../src/cli/program/event_range.ts";
 import { streamEventLog } from "../../src/diagnose/events/events_of_run.ts";
 import { instantiateScenario, offeredScenarios } from "../../src/labs/define.ts";

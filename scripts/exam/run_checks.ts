@@ -1,5 +1,5 @@
 import { shellWord } from "../../src/base/text/shell_word.ts";
-import { examineAndDiagnose } from "../../src/cli/commands/exam/examine_scenario.ts";
+import { examineAndDiagnose } from "../../src/cli/examiner/simulated/examine_scenario.ts";
 import { RemoteChecker } from "../../src/cli/oracles/remote_checker.ts";
 import { FULL_EFFORT } from "../../src/cli/program/effort.ts";
 import { inParallel } from "../../src/cli/system/in_parallel.ts";

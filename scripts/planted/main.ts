@@ -24,7 +24,7 @@
 import { availableParallelism } from "node:os";
 import { shellWord } from "../../src/base/text/shell_word.ts";
 import { buildMutants } from "../../src/build/build_mutants.ts";
-import { randomCases } from "../../src/cli/commands/exam/cases.ts";
+import { randomCases } from "../../src/cli/examiner/cases.ts";
 import { startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { inParallel } from "../../src/cli/system/in_parallel.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";

@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
-import type { ExplainedChange, ExplainReport } from "../../src/exam/explain/explain_schema.ts";
+import type { ExplainedChange, ExplainReport } from "../../src/exam/explain_schema.ts";
 import { namesPlantedBug, sectionOf } from "./planted_claims.ts";
 import type { PlantedBug } from "./planted_patches.ts";
 

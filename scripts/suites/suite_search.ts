@@ -1,5 +1,5 @@
 import { WorkLimitError } from "../../src/base/errors.ts";
-import { simplifyScenario } from "../../src/cli/commands/exam/shrink.ts";
+import { simplifyScenario } from "../../src/cli/examiner/simulated/shrink.ts";
 import { runScenarioSync } from "../../src/labs/expected.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";

@@ -122,3 +122,6 @@ export function fileOfAsset(asset: string): { readonly id: string; readonly path
     );
   return id === "" ? null : { id, path: parts.join("/") };
 }
+
+/** A lab's default pattern, used if no flags follow `--`. */
+export const PATTERN_FILE = "random.txt";

@@ -8,12 +8,8 @@ import {
   sha256Schema,
   versionsSchema,
 } from "../report/schema.ts";
-import { invariantCheckSchema } from "./cross/invariant_check.ts";
-import {
-  differingRunsSchema,
-  ignoredFlagsSchema,
-  refusedFlagsSchema,
-} from "./explain/explain_schema.ts";
+import { differingRunsSchema, ignoredFlagsSchema, refusedFlagsSchema } from "./explain_schema.ts";
+import { invariantCheckSchema } from "./invariant_check.ts";
 import { untestedFields } from "./untested_schema.ts";
 
 /**

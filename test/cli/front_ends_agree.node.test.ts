@@ -5,7 +5,7 @@ import { LIMITS } from "../../src/base/limits.ts";
 import {
   type ExamConfig,
   examineAndDiagnose,
-} from "../../src/cli/commands/exam/examine_scenario.ts";
+} from "../../src/cli/examiner/simulated/examine_scenario.ts";
 import { type MiniflareOracle, startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { RemoteChecker } from "../../src/cli/oracles/remote_checker.ts";
 import { LocalChecker } from "../../src/engine/local_checker.ts";

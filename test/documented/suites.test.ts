@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { expect, test } from "vitest";
-import { suiteCases } from "../../src/cli/commands/exam/cases.ts";
+import { suiteCases } from "../../src/cli/examiner/cases.ts";
 import { loadAutoSuite } from "../../src/exam/plan/auto_suite.ts";
 import { findLab } from "../../src/labs/index.ts";
 

@@ -1,8 +1,8 @@
 import { SaxesParser } from "saxes";
 import { expect, test } from "vitest";
+import { describeSharedFailures } from "../../src/exam/answer/programs_exam.ts";
 import type { Exam } from "../../src/exam/exam.ts";
 import { PROGRAMS_FORMATS } from "../../src/exam/formats/programs_formats.ts";
-import { describeSharedFailures } from "../../src/exam/programs_exam.ts";
 import type { Report } from "../../src/report/schema.ts";
 import {
   caseOf,

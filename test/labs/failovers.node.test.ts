@@ -1,7 +1,7 @@
 import { hash } from "node:crypto";
 import { describe, expect, test } from "vitest";
-import { failoverCases } from "../../src/cli/commands/exam/cases.ts";
-import { dropPeriods } from "../../src/cli/commands/random/failovers.ts";
+import { failoverCases } from "../../src/cli/examiner/cases.ts";
+import { dropPeriods } from "../../src/cli/examiner/simulated/failovers.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
 

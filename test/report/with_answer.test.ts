@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { type Exam, examSchema } from "../../src/exam/exam.ts";
-import { examOfReport } from "../../src/exam/exam_of.ts";
 import { REPORT_FORMATS } from "../../src/exam/formats/formats.ts";
 import { PROGRAMS_FORMATS } from "../../src/exam/formats/programs_formats.ts";
+import { examOfReport } from "../../src/exam/verdict/exam_of.ts";
 import { reportSchema } from "../../src/report/schema.ts";
 import { renderText } from "../../src/report/text.ts";
 import { withAnswer } from "../../src/report/with_answer.ts";

@@ -4,8 +4,8 @@ import { BaseSequencer, type TestSpecification } from "vitest/node";
 const SLOW_FILES = [
   "test/cli/logs/logs.node.test.ts",
   "test/cli/verdict_table.node.test.ts",
-  "test/cli/commands/exam/published_bugs.node.test.ts",
-  "test/cli/commands/exam/program_kinds.node.test.ts",
+  "test/cli/examiner/published_bugs.node.test.ts",
+  "test/cli/examiner/program_kinds.node.test.ts",
   "test/cli/packaged/git_install.node.test.ts",
   "test/cli/packaged/old_node.node.test.ts",
 ];

@@ -1,9 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { finalHashOf, hashRun } from "../../scripts/support/evidence.ts";
-import {
-  type ExplainResponse,
-  explainResponseSchema,
-} from "../../src/exam/explain/explain_schema.ts";
+import { type ExplainResponse, explainResponseSchema } from "../../src/exam/explain_schema.ts";
 import { instantiateScenario, listedScenarios } from "../../src/labs/define.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import type { RunOptions } from "../../src/labs/lab.ts";

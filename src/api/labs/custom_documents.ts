@@ -6,7 +6,7 @@ import type { LabWithSource } from "../../diagnose/served/lab_source.ts";
 import { customLabVersions } from "../../engine/custom_labs/check_custom.ts";
 import { formatServedCommand } from "../../engine/custom_labs/check_served.ts";
 import { givenValues } from "../../engine/files/compare_options.ts";
-import { leftOutOf } from "../../exam/exam_of.ts";
+import { leftOutOf } from "../../exam/verdict/exam_of.ts";
 import { listDeclaredFields } from "../../files/formats/kaitai/layout/declared_fields.ts";
 import type {
   LabDocument,

@@ -70,7 +70,7 @@ export async function reportResponse(
     );
   }
   // Imported on demand, because few requests need the other formats.
-  const { examOfReport } = await import("../../exam/exam_of.ts");
+  const { examOfReport } = await import("../../exam/verdict/exam_of.ts");
   const exam = examOfReport(report, name, command, files && { files });
   return examResponse(exam, format, status, headers);
 }

@@ -13,11 +13,11 @@ import {
   resolveScenarioFlags,
 } from "../arguments/options.ts";
 import { EXIT, type Invocation, notice, UsageError } from "../arguments/usage.ts";
+import { checkProgramEvents } from "../examiner/simulated/first_event.ts";
 import { checkOutputs, type Renderers, writeAll, writeFormats } from "../output/output.ts";
 import { eventRangeOf } from "../program/event_range.ts";
 import { programOf } from "../program/program_command.ts";
 import { checkScenarioFlags, invocationFields, settingsOf } from "../program/program_settings.ts";
-import { checkProgramEvents } from "./exam/first_event.ts";
 
 const RENDERERS: Renderers<[Scenario, EventsReport, isDetailed: boolean, ReportSummary]> = {
   text: renderEventsReport,

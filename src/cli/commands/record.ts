@@ -2,10 +2,11 @@ import { plural } from "../../base/text/plural.ts";
 import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
 import { needsRecording } from "../../custom_labs/custom_lab.ts";
 import { mergeManifest } from "../../custom_labs/golden/merge_manifest.ts";
+import { remarkBlocks } from "../../exam/answer/advice/advice.ts";
+import { formatName } from "../../exam/case_facts.ts";
 import type { Case, DigestsCheck } from "../../exam/exam.ts";
-import { remarkBlocks } from "../../exam/text/advice.ts";
+import { caseLines } from "../../exam/text/case_lines.ts";
 import { failedLine } from "../../exam/text/exam_text.ts";
-import { caseLines, formatName } from "../../exam/text/summary.ts";
 import { renderBlocks } from "../../report/text_parts/block.ts";
 import { findingLine, type Paint, paragraphs } from "../../report/text_parts/labelled.ts";
 import {
@@ -17,6 +18,7 @@ import {
   requireText,
 } from "../arguments/options.ts";
 import { exitCodeOf, type Invocation, UsageError } from "../arguments/usage.ts";
+import { matchingCases, selectCasesByPattern } from "../examiner/cases.ts";
 import { withFolderLock } from "../lab_folder/folder_lock.ts";
 import { examOfFolder } from "../lab_folder/folder_report.ts";
 import { GoldenFolder } from "../lab_folder/golden_folder.ts";
@@ -32,7 +34,6 @@ import { checkOutputs } from "../output/output.ts";
 import { programOf } from "../program/program_command.ts";
 import { UserProgram } from "../program/user_program.ts";
 import type { HeldLock } from "../system/lock_file.ts";
-import { matchingCases, selectCasesByPattern } from "./exam/cases.ts";
 
 const OUTCOMES = {
   new: "passed",

@@ -1,5 +1,6 @@
+import { caseSummary } from "../../exam/answer/case_summary.ts";
+import { formatName, isBad } from "../../exam/case_facts.ts";
 import type { Case } from "../../exam/exam.ts";
-import { caseSummary, formatName, isBad } from "../../exam/text/summary.ts";
 import { type Block, renderBlocks } from "../../report/text_parts/block.ts";
 import { type Paint, UNPAINTED } from "../../report/text_parts/labelled.ts";
 import { warn } from "../arguments/usage.ts";

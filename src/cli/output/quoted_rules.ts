@@ -1,4 +1,4 @@
-import type { ExplainReport, ExplainResponse } from "../../exam/explain/explain_schema.ts";
+import type { ExplainReport, ExplainResponse } from "../../exam/explain_schema.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { quoteOfCause } from "../../report/diagnosis/rule_quote.ts";
 import type { RunDivergence } from "../../report/divergence_schema.ts";

@@ -1,4 +1,4 @@
-import { examOfReport } from "../../exam/exam_of.ts";
+import { examOfReport } from "../../exam/verdict/exam_of.ts";
 import type { Report } from "../../report/schema.ts";
 import { renderText } from "../../report/text.ts";
 import type { CommandLine } from "../arguments/options.ts";

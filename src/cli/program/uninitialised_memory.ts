@@ -1,5 +1,5 @@
 import { areEqual } from "../../base/bytes.ts";
-import { PERTURBATION, SWITCHES, uninitialisedMemory } from "../../exam/executions/perturbation.ts";
+import { PERTURBATION, SWITCHES, uninitialisedMemory } from "../../exam/verdict/perturbation.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { type ProgramResult, runProgram, type TimedProgram } from "./program.ts";
 

@@ -1,15 +1,15 @@
 import type { DumpAdvice } from "../../report/dump/dump_advice.ts";
 import type { ReportSummary } from "../../report/report_summary.ts";
 import type { Block } from "../../report/text_parts/block.ts";
-import type { SharedViolation } from "../cross/shared_violation.ts";
 import type { ShownDivergence } from "../divergence/shown_divergence.ts";
 import type { Exam, LogDifference, Split, WrongPort } from "../exam.ts";
-import type { SummarizedCase } from "../text/summary.ts";
 import type { ExamFailure, ExamStatus } from "../verdict/exam_status.ts";
 import type { InvariantFinding } from "./broken_invariant.ts";
+import type { SummarizedCase } from "./case_summary.ts";
 import type { FailureClass } from "./failure_class.ts";
 import type { LeadKind, LeadLayout } from "./leads.ts";
 import type { Pattern } from "./pattern.ts";
+import type { SharedViolation } from "./shared_violation.ts";
 
 /** Assay's conclusions about one program. Report formats print this and make no decisions. */
 export interface Answer {

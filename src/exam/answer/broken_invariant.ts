@@ -1,7 +1,7 @@
 import { findCourseViolation } from "../../report/course/may_follow_course.ts";
 import type { RunDivergence } from "../../report/divergence_schema.ts";
+import { idOfCase } from "../case_facts.ts";
 import type { Case, Exam } from "../exam.ts";
-import { idOfCase } from "../text/summary.ts";
 
 /** An invariant that the program breaks, and that also holds under the course's rules. */
 export interface InvariantFinding {

@@ -2,10 +2,10 @@ import { joinList } from "../../base/text/lists.ts";
 import { isFromBuiltInLab, rerunWithPlaceholder } from "../../report/dump/unknown_program.ts";
 import { dumpFileIn } from "../../report/text_parts/runnable_command.ts";
 import type { Case, Exam } from "../exam.ts";
-import { BISECTION } from "../exam_commands.ts";
-import { isOneComparison, isSingleReport } from "../exam_of.ts";
-import { buildCaseCommand } from "../programs_exam.ts";
-import type { SummarizedCase } from "../text/summary.ts";
+import { isOneComparison, isSingleReport } from "../verdict/exam_of.ts";
+import type { SummarizedCase } from "./case_summary.ts";
+import { BISECTION } from "./exam_commands.ts";
+import { buildCaseCommand } from "./programs_exam.ts";
 
 /**
  * `diff`, `verify`, `bisect` and a custom lab's `random` are stored as exams, but their text isn't

@@ -12,19 +12,18 @@ import {
   withProgress,
 } from "../../report/report_summary.ts";
 import type { Report } from "../../report/schema.ts";
+import { isBad, isDigestsFailure } from "../case_facts.ts";
 import { hasOneCause } from "../cause/conclusion.ts";
 import { shownDivergence } from "../divergence/shown_divergence.ts";
 import type { Case } from "../exam.ts";
-import { isSingleReport } from "../exam_of.ts";
+import { isSingleReport } from "../verdict/exam_of.ts";
+import type { Answer, CaseRow } from "./answer.ts";
 import {
   caseSummary,
   formatCaseCommand,
-  isBad,
-  isDigestsFailure,
   reportSummaryOf,
   type SummarizedCase,
-} from "../text/summary.ts";
-import type { Answer, CaseRow } from "./answer.ts";
+} from "./case_summary.ts";
 import { classifyFailure } from "./failure_class.ts";
 import { hasPart, ranksAtLeast } from "./leads.ts";
 

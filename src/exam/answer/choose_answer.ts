@@ -11,23 +11,18 @@ import {
   withProgress,
 } from "../../report/report_summary.ts";
 import type { Report } from "../../report/schema.ts";
+import { isBad, isDigestsFailure } from "../case_facts.ts";
 import { hasOneCause } from "../cause/conclusion.ts";
-import { chooseCrossAnswer } from "../cross/choose_cross.ts";
+import { hasWrongPublishedHash, rankFailures } from "../cause/rank_failures.ts";
 import type { Case, Exam, ProgramsExam } from "../exam.ts";
-import { isSingleReport } from "../exam_of.ts";
-import type { Programs } from "../programs_exam.ts";
-import {
-  isBad,
-  isDigestsFailure,
-  reportSummaryOf,
-  type SummarizedCase,
-  summarizeCase,
-} from "../text/summary.ts";
+import { isSingleReport } from "../verdict/exam_of.ts";
 import { decideExamStatus, listExamFailures } from "../verdict/exam_status.ts";
 import type { Answer } from "./answer.ts";
 import { findBrokenDump } from "./broken_invariant.ts";
 import { advisesLikeExam, withCaseChoices } from "./case_choices.ts";
 import { chooseRows } from "./case_rows.ts";
+import { reportSummaryOf, type SummarizedCase, summarizeCase } from "./case_summary.ts";
+import { chooseCrossAnswer } from "./choose_cross.ts";
 import { chooseErrata } from "./choose_errata.ts";
 import { collectCourseFacts, findDecidingHarm } from "./exam_course_facts.ts";
 import { collectFindings } from "./exam_findings.ts";
@@ -35,7 +30,7 @@ import { withLeaderStep } from "./leader_step.ts";
 import { chooseLead, hasPart } from "./leads.ts";
 import { suggestAfterExam } from "./next_after_exam.ts";
 import { suggestPassingPeer } from "./passing_peer.ts";
-import { hasWrongPublishedHash, rankFailures } from "./rank_failures.ts";
+import type { Programs } from "./programs_exam.ts";
 
 /**
  * Chooses a program's answer using only the report, so a saved report gets the same answer.

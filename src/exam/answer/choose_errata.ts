@@ -1,9 +1,9 @@
 import { rulesOutErrata } from "../../report/course/errata.ts";
 import { pointsToEncoding } from "../../report/dump/encoding_evidence.ts";
 import type { ReportSummary } from "../../report/report_summary.ts";
+import { hasWrongPublishedHash } from "../cause/rank_failures.ts";
 import type { Case, Exam } from "../exam.ts";
 import type { Answer } from "./answer.ts";
-import { hasWrongPublishedHash } from "./rank_failures.ts";
 
 /**
  * Returns the course's errata if an exam's log should list them. A crash or a wrong event is a fact

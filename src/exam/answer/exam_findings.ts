@@ -13,11 +13,11 @@ import {
 } from "../../report/report_summary.ts";
 import { summarizeDiagnosis } from "../../report/suggested_steps.ts";
 import { hasOneCause } from "../cause/conclusion.ts";
+import { summarizeDumpCause, withDumpCause } from "../cause/dump_cause.ts";
+import { hasWrongPublishedHash } from "../cause/rank_failures.ts";
 import type { Case, Conclusion, Exam } from "../exam.ts";
-import { summarizeDumpCause, withDumpCause } from "../text/advice.ts";
 import type { LeadFacts } from "./leads.ts";
 import { findPatterns, mayHaveWrongHash } from "./pattern.ts";
-import { hasWrongPublishedHash } from "./rank_failures.ts";
 
 /** The evidence about a program's bug, gathered from all of an exam's cases. */
 export interface ExamFindings extends LeadFacts {

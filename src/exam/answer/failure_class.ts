@@ -2,10 +2,11 @@ import type { Cause } from "../../report/cause.ts";
 import { describeCourseDifference } from "../../report/course/course_messages.ts";
 import { hasMoved } from "../../report/diagnosis/shift_messages.ts";
 import { mainCauses } from "../../report/report_summary.ts";
+import { formatName, isDigestsFailure } from "../case_facts.ts";
 import { INDIVIDUAL_FAILURES } from "../cross/cross_messages.ts";
-import { sharedFaultOf } from "../cross/shared_fault.ts";
 import type { Exam } from "../exam.ts";
-import { formatName, isDigestsFailure, type SummarizedCase } from "../text/summary.ts";
+import { sharedFaultOf } from "../verdict/shared_fault.ts";
+import type { SummarizedCase } from "./case_summary.ts";
 
 /**
  * A category of failures, based on the bugs that reproduce them, or else on a runbook row. SARIF

@@ -1,11 +1,11 @@
 import { joinList } from "../../base/text/lists.ts";
 import { allOf, plural } from "../../base/text/plural.ts";
 import type { Exam } from "../exam.ts";
-import { buildExam, isOneComparison } from "../exam_of.ts";
-import { nameInProgram } from "../programs_exam.ts";
-import { totalsLine } from "../text/summary.ts";
+import { buildExam, isOneComparison } from "../verdict/exam_of.ts";
 import type { ExamFailure, ExamStatus } from "../verdict/exam_status.ts";
 import type { Answer, CaseRow } from "./answer.ts";
+import { totalsLine } from "./case_summary.ts";
+import { nameInProgram } from "./programs_exam.ts";
 
 /** All programs' answers combined, for formats that can't group results by program. */
 export interface MergedAnswer {

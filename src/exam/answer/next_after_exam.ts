@@ -19,21 +19,21 @@ import {
 import { asDetails, type Block, block, prose, proseAround } from "../../report/text_parts/block.ts";
 import { passedParameters } from "../../report/text_parts/local_commands.ts";
 import { hasOneCause } from "../cause/conclusion.ts";
+import { hasWrongPublishedHash } from "../cause/rank_failures.ts";
 import { suggestDumps, suggestEventLogs, suggestPublishedExam } from "../cross/cross_conclusion.ts";
 import type { Case, Exam } from "../exam.ts";
-import { BISECTION, EXPLANATION, folderCommand, referenceToBisect } from "../exam_commands.ts";
 import {
   ADD_DUMP,
   lacksDump,
   largerSuiteBlocks,
   nondeterminismAdvice,
   suggestNextOutput,
-} from "../text/advice.ts";
-import { autoCommand, crossCommand, describeNextExams } from "../text/next_exams.ts";
+} from "./advice/advice.ts";
+import { autoCommand, crossCommand, describeNextExams } from "./advice/next_exams.ts";
 import { advisesLikeExam } from "./case_choices.ts";
+import { BISECTION, EXPLANATION, folderCommand, referenceToBisect } from "./exam_commands.ts";
 import { findDumpCause } from "./exam_findings.ts";
 import type { LeadStep } from "./leads.ts";
-import { hasWrongPublishedHash } from "./rank_failures.ts";
 
 /** Suggests a single next step after an exam. `failure` is the case that the answer shows. */
 export function suggestAfterExam(

@@ -1,8 +1,8 @@
 import type { SuggestedStep } from "../../report/report_summary.ts";
 import { quotedOption } from "../../report/text_parts/local_commands.ts";
 import type { Case, Exam } from "../exam.ts";
-import { folderCommand } from "../exam_commands.ts";
-import type { Programs } from "../programs_exam.ts";
+import { folderCommand } from "./exam_commands.ts";
+import type { Programs } from "./programs_exam.ts";
 
 /**
  * Suggests comparing a case's wrong dump with that of a program that has the expected hash. Returns

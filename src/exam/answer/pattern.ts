@@ -1,8 +1,8 @@
 import { allOf, plural } from "../../base/text/plural.ts";
 import { capitalise } from "../../base/text/sentences.ts";
 import type { RunDivergence } from "../../report/divergence_schema.ts";
+import { hasMalformedHash, idOfCase } from "../case_facts.ts";
 import type { Case, CatchUpFinding, Exam, ReplicationFinding, SharedProperty } from "../exam.ts";
-import { hasMalformedHash, idOfCase } from "../text/summary.ts";
 
 /**
  * Something that an exam's failing cases have in common. It is observed directly, so it holds

@@ -1,8 +1,8 @@
 import type { Lab } from "../../labs/lab.ts";
+import { hasMalformedHash } from "../case_facts.ts";
 import type { Case, Exam } from "../exam.ts";
 import type { Capabilities } from "../executions/capabilities.ts";
 import type { LabCase } from "../plan/suite_case.ts";
-import { hasMalformedHash } from "../text/summary.ts";
 import { comparedRunOf, findUntested } from "./heal_coverage.ts";
 import { findSharedProperty } from "./shared_property.ts";
 

@@ -15,7 +15,6 @@ import {
 import type { RunDivergence } from "../../report/divergence_schema.ts";
 import type { DiagnosisDocument, FindingDocument, Report } from "../../report/schema.ts";
 import type { Case, Conclusion, Exam, Outcome } from "../exam.ts";
-import { summarizeDumpCause } from "../text/advice.ts";
 import {
   areOnlyFollowersWrong,
   type ComparedCase,
@@ -23,6 +22,7 @@ import {
   findReplicationMistake,
   hasDivergedFollower,
 } from "./catch_up_finding.ts";
+import { summarizeDumpCause } from "./dump_cause.ts";
 
 interface CaseResult extends ComparedCase {
   readonly outcome: Outcome;

@@ -10,9 +10,9 @@ import type { Expected } from "../../labs/expected.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { healProgressDocument } from "../../report/diagnosis/progress_messages.ts";
 import type { Report } from "../../report/schema.ts";
-import { hasWrongPublishedHash, rankFailures } from "../answer/rank_failures.ts";
 import { applyRuling } from "../verdict/known_failing/ruling.ts";
 import type { CauseFields, ScenarioOutcome } from "./choose_cause.ts";
+import { hasWrongPublishedHash, rankFailures } from "./rank_failures.ts";
 
 /** Sets `progress` and `rebuilt` in the reports of an exam's cases, for every runner. */
 

@@ -1,4 +1,5 @@
 import type { Lab, Scenario } from "../../labs/lab.ts";
+import { showsWrongDump } from "../case_facts.ts";
 import type { Case, Exam, SharedProperty } from "../exam.ts";
 
 /**
@@ -86,10 +87,4 @@ const DUMP_LENGTH: Property = {
 
 function hasPassed({ result: { outcome } }: ExaminedScenario): boolean {
   return outcome === "passed";
-}
-
-export function showsWrongDump({ report, dump_fault, cross }: Case): boolean {
-  if (cross !== undefined)
-    return cross.differences.some((difference) => difference.report !== null);
-  return report !== null && report.verdict !== "match" && dump_fault !== "unsupported";
 }

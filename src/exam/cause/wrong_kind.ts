@@ -2,9 +2,9 @@ import { fieldsOf } from "../../dumps/layout/fields.ts";
 import type { Expected } from "../../labs/expected.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { Report } from "../../report/schema.ts";
-import { hasWrongPublishedHash } from "../answer/rank_failures.ts";
 import type { CauseFields, ScenarioOutcome } from "./choose_cause.ts";
 import { hasOneCause } from "./conclusion.ts";
+import { hasWrongPublishedHash } from "./rank_failures.ts";
 
 /**
  * Detects, for a whole exam, the pattern that a single report calls "One kind of field is wrong

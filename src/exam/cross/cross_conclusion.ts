@@ -5,13 +5,14 @@ import type { SuggestedStep } from "../../report/report_summary.ts";
 import { examCommand } from "../../report/suggested_steps.ts";
 import { type Block, block, prose } from "../../report/text_parts/block.ts";
 import type { Case, Cross, Exam } from "../exam.ts";
+import { differInPublished, hashesOf, isPublished } from "../verdict/known_results.ts";
+import { describeSharedFaultCounts, sharedFaultOf } from "../verdict/shared_fault.ts";
 import {
   describeBaseline,
   describeChange,
   describeGroups,
   INDIVIDUAL_FAILURES,
 } from "./cross_messages.ts";
-import { describeSharedFaultCounts, sharedFaultOf } from "./shared_fault.ts";
 
 /** Summarizes a cross exam: which programs agree, and which match the published hashes. */
 
@@ -145,14 +146,6 @@ export function suggestEventLogs(exam: Exam): SuggestedStep | null {
   };
 }
 
-export function differInPublished({ cross }: Case): boolean {
-  return cross !== undefined && isPublished(cross) && new Set(hashesOf(cross)).size > 1;
-}
-
-function hashesOf({ outputs = [] }: Cross): string[] {
-  return outputs.map(({ sha256 }) => sha256);
-}
-
 /**
  * Selects the cases for the table. A custom lab lists all of them. A built-in lab lists those that
  * didn't pass or, if all passed, the published ones that differ from the lab's output.
@@ -172,10 +165,6 @@ function isOfBuiltInLab({ cross, cases }: Exam): boolean {
     cross !== undefined &&
     cases.some((testCase) => (testCase.cross?.baseline?.provenance ?? "recorded") !== "recorded")
   );
-}
-
-function isPublished({ baseline }: Cross): boolean {
-  return baseline?.provenance === "published";
 }
 
 function hashBlock(exam: Exam): Block {

@@ -11,7 +11,7 @@ import { columnLines } from "../../report/text_parts/labelled.ts";
 import { visible } from "../../report/text_parts/visible.ts";
 import type { Case, Cross, GroupDifference, LogDifference } from "../exam.ts";
 import { outcomeOf } from "../verdict/outcome.ts";
-import { sharedFaultOf } from "./shared_fault.ts";
+import { sharedFaultOf } from "../verdict/shared_fault.ts";
 
 /** Describes programs or files that were compared with each other, without calling any correct. */
 

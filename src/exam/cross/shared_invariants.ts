@@ -6,9 +6,9 @@ import { assayFlagsOf } from "../../labs/scenario_flags.ts";
 import type { Case, Cross } from "../exam.ts";
 import { type Execution, givenOutput } from "../executions/outputs.ts";
 import { readOptionalDump } from "../executions/read_outputs.ts";
+import type { InvariantCheck } from "../invariant_check.ts";
 import { TimeoutLimit } from "../verdict/timeouts.ts";
 import type { PeerOutputs } from "./decide_cross.ts";
-import type { InvariantCheck } from "./invariant_check.ts";
 
 /**
  * Looks for bugs that all programs in a cross exam share, by checking the dump that they agree on

@@ -7,9 +7,9 @@ import type { Lab, Scenario } from "../../labs/lab.ts";
 import { findingDocument } from "../../report/diagnosis/diagnosis_messages.ts";
 import type { FindingDocument, Report } from "../../report/schema.ts";
 import { withProgramCommand } from "../../report/text_parts/dump_commands.ts";
-import { rankFailures } from "../answer/rank_failures.ts";
 import type { ScenarioOutcome } from "../cause/choose_cause.ts";
 import { searchHashCauses } from "../cause/exam_dump_facts.ts";
+import { rankFailures } from "../cause/rank_failures.ts";
 import type { Case, WrongPort } from "../exam.ts";
 
 /**

@@ -35,7 +35,6 @@ import { buildHashFields } from "../../report/common_fields.ts";
 import type { Report } from "../../report/schema.ts";
 import { postCommand } from "../../report/text_parts/curl_command.ts";
 import type { Case, Exam, OutputName } from "../exam.ts";
-import { buildExam, leftOutOf } from "../exam_of.ts";
 import {
   type CaseExecutions,
   type ExecutionResult,
@@ -45,7 +44,6 @@ import {
 import { placeField, quoteSides, type ShownFields } from "../executions/case_sides.ts";
 import { OutputCollector, type PlannedExecution } from "../executions/execution_plan.ts";
 import { type CaseOutputs, hasState, type Output } from "../executions/outputs.ts";
-import { mayBeUninitialised } from "../executions/perturbation.ts";
 import {
   checkDigestList,
   digestsByHash,
@@ -57,7 +55,9 @@ import {
 import type { CaseVerdict } from "../verdict/decide_case.ts";
 import { verdictToCase } from "../verdict/decide_case.ts";
 import { createTally, decideSuite, summarizeTally } from "../verdict/decide_suite.ts";
+import { buildExam, leftOutOf } from "../verdict/exam_of.ts";
 import { withDoubtOnRules } from "../verdict/former_rules.ts";
+import { mayBeUninitialised } from "../verdict/perturbation.ts";
 import {
   dumpRequest,
   expectedHashIn,

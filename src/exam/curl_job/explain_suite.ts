@@ -13,7 +13,7 @@ import { hasProtocolCause } from "../../report/diagnosis/findings.ts";
 import type { DiagnosisDocument } from "../../report/schema.ts";
 import { withProgramCommand } from "../../report/text_parts/dump_commands.ts";
 import { chooseAnswer } from "../answer/choose_answer.ts";
-import { hasWrongPublishedHash, rankFailures } from "../answer/rank_failures.ts";
+import { isDigestsFailure } from "../case_facts.ts";
 import {
   buildCauseFields,
   type CauseFields,
@@ -28,12 +28,12 @@ import {
   rebuildOneFailure,
 } from "../cause/exam_dump_facts.ts";
 import { narrowAdvice } from "../cause/narrow_advice.ts";
+import { hasWrongPublishedHash, rankFailures } from "../cause/rank_failures.ts";
 import { withWrongKind } from "../cause/wrong_kind.ts";
 import type { Case, Exam } from "../exam.ts";
 import type { Capabilities } from "../executions/capabilities.ts";
 import { givenOutput } from "../executions/outputs.ts";
-import { pickMemorySuspect } from "../executions/perturbation.ts";
-import { isDigestsFailure } from "../text/summary.ts";
+import { pickMemorySuspect } from "../verdict/perturbation.ts";
 import {
   dumpRequest,
   findDifferingJobRuns,

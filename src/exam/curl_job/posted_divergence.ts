@@ -5,6 +5,7 @@ import { verifyDigests } from "../../engine/verify_digests.ts";
 import { verifyEvents } from "../../engine/verify_events.ts";
 import { healBefore } from "../../labs/healed.ts";
 import type { Scenario } from "../../labs/lab.ts";
+import { isDigestsFailure } from "../case_facts.ts";
 import { DivergenceFinder } from "../divergence/divergence_finder.ts";
 import { type ProgramProbe, toFirstEvent } from "../divergence/program_probe.ts";
 import { searchedRuns, wrongRunOfCase } from "../divergence/wrong_runs.ts";
@@ -14,7 +15,6 @@ import { lacks } from "../executions/capabilities.ts";
 import { locateWrongDigests } from "../executions/printed_digests.ts";
 import { readHash, readOptionalDump } from "../executions/read_outputs.ts";
 import { hasTimedOut, isBinary } from "../executions/unsupported_flags.ts";
-import { isDigestsFailure } from "../text/summary.ts";
 import { textKey } from "./output_note.ts";
 import {
   dumpRequest,

@@ -18,8 +18,8 @@ import {
   type GivenOutput,
   OUTPUT_NAMES,
 } from "../executions/outputs.ts";
-import { SWITCHES, uninitialisedMemory } from "../executions/perturbation.ts";
 import type { SuiteTally } from "../verdict/decide_suite.ts";
+import { SWITCHES, uninitialisedMemory } from "../verdict/perturbation.ts";
 import type { ExecutionRequest, PostedExecution, PostedSuite } from "./posted_suite.ts";
 
 /** Requests and reads the executions that an exam needs, in any kind of lab. */

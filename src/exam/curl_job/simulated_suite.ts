@@ -8,7 +8,6 @@ import { buildDumpCommands, withProgramCommand } from "../../report/text_parts/d
 import { summarizeCaseOutcomes } from "../cause/case_findings.ts";
 import { concludedCases } from "../cause/conclusion.ts";
 import type { Exam } from "../exam.ts";
-import { buildExam } from "../exam_of.ts";
 import { type CaseOutputs, type Output, withReport } from "../executions/outputs.ts";
 import {
   type AutoSuite,
@@ -36,6 +35,7 @@ import {
   suiteOutcome,
   summarizeTally,
 } from "../verdict/decide_suite.ts";
+import { buildExam } from "../verdict/exam_of.ts";
 import { scoreDocument, verdictsOf } from "../verdict/score.ts";
 import { formatExecutionCommand, withPostedFlags } from "./posted_executions.ts";
 import type { ScenarioResult } from "./scenario_outputs.ts";

@@ -1,6 +1,6 @@
 import { sha256Hex } from "../../base/sha256.ts";
 import type { RunDivergence } from "../../report/divergence_schema.ts";
-import type { HashedScenario } from "../verdict/ignored_flags.ts";
+import type { HashedScenario } from "../plan/hash_without.ts";
 
 /**
  * Detects a program that dumps its initial state in every run, given at least two. It may run no

@@ -2,7 +2,7 @@ import { hasSmallBudget, type RunContext } from "../../base/run_context.ts";
 import { compareByCut } from "../../labs/healed.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { Report } from "../../report/schema.ts";
-import { showsWrongDump } from "../cause/shared_property.ts";
+import { showsWrongDump } from "../case_facts.ts";
 import type { Case, DigestsCheck } from "../exam.ts";
 import { scenarioSize } from "./choose_runs.ts";
 

@@ -5,7 +5,6 @@ import { LARGE } from "../../labs/expand_scenario.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { assayFlagsOf, optionalFlagsOf } from "../../labs/scenario_flags.ts";
 import type { OutputName } from "../exam.ts";
-import { mayBeMissingFlag } from "../verdict/former_rules.ts";
 import {
   badOutput,
   type CaseOutputs,
@@ -17,6 +16,7 @@ import {
   type Output,
   sizeOfOutput,
 } from "./outputs.ts";
+import { mayBeMissingFlag } from "./read_outputs.ts";
 import {
   hasTimedOut,
   isBinary,

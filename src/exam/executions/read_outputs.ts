@@ -2,6 +2,7 @@ import { areEqual } from "../../base/bytes.ts";
 import { isText } from "../../base/pasted/contents.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { latin1Text } from "../../base/text/byte_characters.ts";
+import { crashIn } from "../../base/text/error_output.ts";
 import { encodingOf, InputText } from "../../base/text/input_text.ts";
 import { printedHashOf } from "../../custom_labs/cases/case_output.ts";
 import {
@@ -225,4 +226,14 @@ export async function checkDigestList(expected: DigestList, actual: DigestList):
     kind: "skipped",
     why: "no digest matches the reference's, so the program may compute them differently",
   };
+}
+
+/**
+ * Whether a program may have failed only because it needs --dump. A sanitizer report is always a
+ * bug.
+ */
+export function mayBeMissingFlag(execution: Execution): boolean {
+  if (execution.kind !== "trouble") return false;
+  const { kind, stderr } = execution.trouble;
+  return (kind === "crashed" || kind === "refused") && crashIn(stderr) !== "sanitizer";
 }

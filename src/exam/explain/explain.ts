@@ -2,8 +2,8 @@ import type { RunOutput } from "../../diagnose/explain/run_outputs.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { computeVersions } from "../../labs/version.ts";
 import { findUntested } from "../cause/heal_coverage.ts";
+import type { ExplainResponse } from "../explain_schema.ts";
 import { explainResponse } from "./explain_document.ts";
-import type { ExplainResponse } from "./explain_schema.ts";
 import { type ExplainOptions, explainRunOutputs } from "./find_explanation.ts";
 
 /**

@@ -16,8 +16,8 @@ import {
 } from "../../report/diagnosis/diagnosis_messages.ts";
 import { EMPTY_STATE, fragmentOf, scenarioToSubject } from "../../report/links/page_url.ts";
 import { stepSummaryDocument } from "../../report/runs/trace_schema.ts";
+import type { ExplainedChange, ExplainResponse } from "../explain_schema.ts";
 import type { Untested } from "../untested_schema.ts";
-import type { ExplainedChange, ExplainResponse } from "./explain_schema.ts";
 import type { FirstWrongStep, ProgramExplanation, RunRequest } from "./find_explanation.ts";
 
 type ExplanationDocument = ExplainResponse["explanations"][number];

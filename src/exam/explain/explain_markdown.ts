@@ -2,8 +2,8 @@ import type { Lab } from "../../labs/lab.ts";
 import { renderBlocks } from "../../report/text_parts/block.ts";
 import { paragraphs } from "../../report/text_parts/labelled.ts";
 import { visible } from "../../report/text_parts/visible.ts";
+import type { ExplainResponse } from "../explain_schema.ts";
 import { fenced } from "../formats/markdown.ts";
-import type { ExplainResponse } from "./explain_schema.ts";
 import { layOutResponse } from "./response_text.ts";
 
 export function renderResponseMarkdown(

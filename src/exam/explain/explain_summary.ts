@@ -6,7 +6,7 @@ import { type Cause, fromOneScenario } from "../../report/cause.ts";
 import { type CourseFacts, withCourseVerdict } from "../../report/course/may_follow_course.ts";
 import { joinCauseTexts } from "../../report/diagnosis/diagnosis_messages.ts";
 import { EMPTY_SUMMARY, type ReportSummary } from "../../report/report_summary.ts";
-import type { ExplainedChange, ExplainResponse } from "./explain_schema.ts";
+import type { ExplainedChange, ExplainResponse } from "../explain_schema.ts";
 
 export function summarizeExplanation(lab: Lab, response: ExplainResponse): ReportSummary {
   const { status, explanations, explanations_total, closest, seen: observed } = response;

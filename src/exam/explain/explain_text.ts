@@ -18,13 +18,13 @@ import { paragraphs, UNPAINTED } from "../../report/text_parts/labelled.ts";
 import { DEFAULT_PORT, parameterOptions } from "../../report/text_parts/local_commands.ts";
 import { withDumpSaved } from "../../report/text_parts/runnable_command.ts";
 import { visible } from "../../report/text_parts/visible.ts";
+import { describeMissingFlags } from "../answer/advice/advice.ts";
 import type { Answer } from "../answer/answer.ts";
 import { chooseAnswer } from "../answer/choose_answer.ts";
 import type { Exam } from "../exam.ts";
-import { describeMissingFlags } from "../text/advice.ts";
+import type { ExplainReport, ExplainResponse } from "../explain_schema.ts";
 import { renderAnswers, renderRemarks } from "../text/answer_text.ts";
 import { caveatLines } from "../text/exam_text.ts";
-import type { ExplainReport, ExplainResponse } from "./explain_schema.ts";
 import { describeStatus, joinTitle, stepLines, type Title, triedBlocks } from "./response_text.ts";
 
 /** The text report of `assay explain`: a headline, the exam's answer, and what `explain` adds. */

@@ -19,9 +19,9 @@ import {
   renderParagraphs,
 } from "../../report/text_parts/block.ts";
 import { visible } from "../../report/text_parts/visible.ts";
-import { untestedBlock } from "../text/heal_advice.ts";
-import { excuseBlock } from "../text/next_exams.ts";
-import type { ExplainResponse } from "./explain_schema.ts";
+import { untestedBlock } from "../answer/advice/heal_advice.ts";
+import { excuseBlock } from "../answer/advice/next_exams.ts";
+import type { ExplainResponse } from "../explain_schema.ts";
 import { summarizeExplanation } from "./explain_summary.ts";
 
 /** Renders the `explain` route's response as text, based only on the submitted output. */

@@ -1,7 +1,7 @@
 import { describeAlikeNames } from "../../report/files/disambiguate.ts";
 import type { Report } from "../../report/schema.ts";
 import type { Case } from "../exam.ts";
-import { examOfReport } from "../exam_of.ts";
+import { examOfReport } from "../verdict/exam_of.ts";
 import type { FolderPlan } from "./compare_folders.ts";
 import {
   describeExcludedFiles,

@@ -3,10 +3,11 @@ import { renderBlocks } from "../../report/text_parts/block.ts";
 import { shorten, visible } from "../../report/text_parts/visible.ts";
 import type { Answer, CaseRow } from "../answer/answer.ts";
 import { mergeAnswers } from "../answer/merged_answer.ts";
+import { formatName } from "../case_facts.ts";
 import { renderAnswers, renderRemarks, repeatsFailure } from "../text/answer_text.ts";
+import { describeOutcome, formatTitle, stderrLines, TOOL } from "../text/case_lines.ts";
 import { rowBlocks, rowLines } from "../text/case_text.ts";
 import { sideBlocks } from "../text/side_blocks.ts";
-import { describeOutcome, formatName, formatTitle, stderrLines, TOOL } from "../text/summary.ts";
 
 /** GitHub shows ten error annotations per step and silently drops the rest. */
 const MAX_ANNOTATIONS = 10;

@@ -22,18 +22,12 @@ import {
 import type { Answer, CaseRow } from "../answer/answer.ts";
 import { chooseAnswer } from "../answer/choose_answer.ts";
 import { mergeAnswers } from "../answer/merged_answer.ts";
+import { formatName, isDigestsFailure } from "../case_facts.ts";
 import type { Exam } from "../exam.ts";
-import { onlyReportOf } from "../exam_of.ts";
 import { renderOverview } from "../text/answer_text.ts";
+import { describeOutcome, formatTitle, TOOL, withCaseCommands } from "../text/case_lines.ts";
 import { detailedRowLines } from "../text/case_text.ts";
-import {
-  describeOutcome,
-  formatName,
-  formatTitle,
-  isDigestsFailure,
-  TOOL,
-  withCaseCommands,
-} from "../text/summary.ts";
+import { onlyReportOf } from "../verdict/exam_of.ts";
 import { describeRandomRuns } from "../verdict/random_totals.ts";
 import type { ReportFormat } from "./formats.ts";
 import { describeExamined, divergenceCells, headOfCases, titledCrossTable } from "./page_parts.ts";

@@ -2,8 +2,8 @@ import { plural } from "../../base/text/plural.ts";
 import type { Answer, CaseRow } from "../answer/answer.ts";
 import { listProgramFailures } from "../answer/merged_answer.ts";
 import { renderAnswers, renderOverview } from "../text/answer_text.ts";
+import { TOOL } from "../text/case_lines.ts";
 import { detailedRowLines } from "../text/case_text.ts";
-import { TOOL } from "../text/summary.ts";
 import type { ExamFailure } from "../verdict/exam_status.ts";
 
 /** A `<testcase>`. `result` is its child element, and is absent if the test passed. */

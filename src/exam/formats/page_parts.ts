@@ -1,10 +1,10 @@
 import { NO_SPECIFICATION } from "../../labs/version.ts";
 import type { CaseRow } from "../answer/answer.ts";
+import { formatName } from "../case_facts.ts";
 import { crossTable } from "../cross/cross_messages.ts";
 import { describeOffset } from "../divergence/shown_divergence.ts";
 import type { Exam } from "../exam.ts";
 import { CaseLabels } from "../text/case_labels.ts";
-import { formatName } from "../text/summary.ts";
 
 /** The parts that the Markdown and HTML formats share. */
 

@@ -7,11 +7,12 @@ import {
   table,
 } from "../../report/text_parts/html_document.ts";
 import type { Answer, CaseRow } from "../answer/answer.ts";
+import { buildCaseCommand, type SharedCase, sharedCases } from "../answer/programs_exam.ts";
+import { formatName } from "../case_facts.ts";
 import type { Exam } from "../exam.ts";
-import { buildCaseCommand, type SharedCase, sharedCases } from "../programs_exam.ts";
 import { renderOverview } from "../text/answer_text.ts";
+import { describeOutcome, TOOL } from "../text/case_lines.ts";
 import { rowHints } from "../text/case_text.ts";
-import { describeOutcome, formatName, TOOL } from "../text/summary.ts";
 import { examParts, statusLine } from "./html.ts";
 import { buildScoreboard } from "./scoreboard.ts";
 import { renderScoreboardHtml } from "./scoreboard_html.ts";

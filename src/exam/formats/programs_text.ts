@@ -1,13 +1,16 @@
 import type { RenderOptions } from "../../report/text_parts/block.ts";
 import { columnLines, paragraphs, UNPAINTED } from "../../report/text_parts/labelled.ts";
 import type { Answer } from "../answer/answer.ts";
+import { totalsLine } from "../answer/case_summary.ts";
 import { chooseAnswers } from "../answer/choose_answer.ts";
 import { mergeAnswers } from "../answer/merged_answer.ts";
+import { labelledExams, type Programs, sharedCases } from "../answer/programs_exam.ts";
+import { formatName } from "../case_facts.ts";
 import { shownDivergence } from "../divergence/shown_divergence.ts";
 import type { Case, ProgramsExam } from "../exam.ts";
-import { labelledExams, type Programs, sharedCases } from "../programs_exam.ts";
 import { hasBadCase, renderAnswers, renderRemarks } from "../text/answer_text.ts";
 import { CaseLabels, withInputColumn } from "../text/case_labels.ts";
+import { describeOutcome } from "../text/case_lines.ts";
 import { passesWithKnownFailures, regressionsFirst } from "../text/case_order.ts";
 import {
   caveatLines,
@@ -17,7 +20,6 @@ import {
   machineLines,
   otherCaseLines,
 } from "../text/exam_text.ts";
-import { describeOutcome, formatName, totalsLine } from "../text/summary.ts";
 import { rowOf } from "./scoreboard.ts";
 
 /** Renders several programs for a CI log: their answers, a table, and finally their totals. */

@@ -8,11 +8,12 @@ import { selectBlocks } from "../../report/text_parts/block.ts";
 import { visible } from "../../report/text_parts/visible.ts";
 import type { Answer, CaseRow } from "../answer/answer.ts";
 import type { FailureClass } from "../answer/failure_class.ts";
+import { nameInProgram } from "../answer/programs_exam.ts";
+import { formatName } from "../case_facts.ts";
 import type { Case, Exam } from "../exam.ts";
-import { nameInProgram } from "../programs_exam.ts";
 import { renderOverview } from "../text/answer_text.ts";
+import { formatTitle, TOOL } from "../text/case_lines.ts";
 import { rowAdviceNotes } from "../text/case_text.ts";
-import { formatName, formatTitle, TOOL } from "../text/summary.ts";
 import type { ExamFailure } from "../verdict/exam_status.ts";
 
 const VERSION = "2.1.0";

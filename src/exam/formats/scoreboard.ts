@@ -1,9 +1,9 @@
 import { plural } from "../../base/text/plural.ts";
 import type { Answer, CaseRow } from "../answer/answer.ts";
+import { type SharedCase, sharedCases } from "../answer/programs_exam.ts";
+import { formatName } from "../case_facts.ts";
 import type { Case, Exam } from "../exam.ts";
-import { type SharedCase, sharedCases } from "../programs_exam.ts";
 import { CaseLabels } from "../text/case_labels.ts";
-import { formatName } from "../text/summary.ts";
 
 /** The scores of one or several programs in a lab of inputs, for the HTML and Markdown formats. */
 

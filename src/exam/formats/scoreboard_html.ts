@@ -14,13 +14,15 @@ import {
 import { UNPAINTED } from "../../report/text_parts/labelled.ts";
 import { shorten } from "../../report/text_parts/visible.ts";
 import type { Answer, CaseRow } from "../answer/answer.ts";
+import { totalsLine } from "../answer/case_summary.ts";
 import { mergeAnswers } from "../answer/merged_answer.ts";
+import type { SharedCase } from "../answer/programs_exam.ts";
+import { formatName } from "../case_facts.ts";
 import type { Side } from "../executions/case_sides.ts";
-import type { SharedCase } from "../programs_exam.ts";
 import { renderOverview } from "../text/answer_text.ts";
+import { describeOutcome, TOOL } from "../text/case_lines.ts";
 import { failureLines } from "../text/exam_text.ts";
 import { formatCasePlace, splitSide } from "../text/side_blocks.ts";
-import { describeOutcome, formatName, TOOL, totalsLine } from "../text/summary.ts";
 import { describeExamined } from "./page_parts.ts";
 import { formatPercent, hasPassed, rowOf, type Scoreboard } from "./scoreboard.ts";
 

@@ -1,9 +1,9 @@
 import { visible } from "../../report/text_parts/visible.ts";
 import type { Answer, CaseRow } from "../answer/answer.ts";
 import { mergeAnswers } from "../answer/merged_answer.ts";
+import { formatName } from "../case_facts.ts";
 import { renderOverview } from "../text/answer_text.ts";
 import { rowLines } from "../text/case_text.ts";
-import { formatName } from "../text/summary.ts";
 
 /** The fields of a YAML diagnostic. Multi-line text is a list of lines. */
 type Diagnostic = Readonly<Record<string, string | number | readonly string[] | null>>;

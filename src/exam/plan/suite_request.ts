@@ -3,8 +3,8 @@ import { listedScenarios } from "../../labs/define.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { optionalFlagsOf } from "../../labs/scenario_flags.ts";
 import type { FlagSettings } from "../executions/capabilities.ts";
-import { hashWithout } from "../verdict/ignored_flags.ts";
 import { type AutoSuite, loadProbes } from "./auto_suite.ts";
+import { hashWithout } from "./hash_without.ts";
 import { comparesEveryOutput, type SuiteRequest, usesAnyFlag } from "./plan_suite.ts";
 import { casesOf, type LabCase, type ListedCase } from "./suite_case.ts";
 

@@ -13,30 +13,24 @@ import {
 } from "../../report/text_parts/block.ts";
 import { UNPAINTED } from "../../report/text_parts/labelled.ts";
 import { visible } from "../../report/text_parts/visible.ts";
+import { describeMissingFlags, remarkBlocks } from "../answer/advice/advice.ts";
+import { excuseBlock } from "../answer/advice/next_exams.ts";
 import type { Answer } from "../answer/answer.ts";
 import { bisectionTextOf } from "../answer/case_choices.ts";
+import { labelOfTrouble, type SummarizedCase } from "../answer/case_summary.ts";
 import { hasPart } from "../answer/leads.ts";
+import { adviceLines, buildCaseCommand, describeSharedFailures } from "../answer/programs_exam.ts";
+import { formatName, idOfCase, isBad, isDigestsFailure } from "../case_facts.ts";
 import { hasOneCause } from "../cause/conclusion.ts";
 import { describeDisagreement } from "../cross/cross_conclusion.ts";
-import { renderCrossFindings } from "../cross/cross_text.ts";
-import { isOneComparison, isSingleReport } from "../exam_of.ts";
 import { describeMatchingFolders } from "../folders/folder_messages.ts";
-import { adviceLines, buildCaseCommand, describeSharedFailures } from "../programs_exam.ts";
+import { isOneComparison, isSingleReport } from "../verdict/exam_of.ts";
 import { describeRandomRuns } from "../verdict/random_totals.ts";
 import { scoreLine } from "../verdict/score.ts";
-import { describeMissingFlags, remarkBlocks } from "./advice.ts";
 import { regressionsFirst } from "./case_order.ts";
 import { renderTitledCase, rowLines } from "./case_text.ts";
+import { renderCrossFindings } from "./cross_text.ts";
 import { renderFindings } from "./finding_text.ts";
-import { excuseBlock } from "./next_exams.ts";
-import {
-  formatName,
-  idOfCase,
-  isBad,
-  isDigestsFailure,
-  labelOfTrouble,
-  type SummarizedCase,
-} from "./summary.ts";
 
 /** Renders answers as lines of text, which every report format embeds. */
 

@@ -1,6 +1,6 @@
 import { shorten, visible } from "../../report/text_parts/visible.ts";
+import { formatName } from "../case_facts.ts";
 import type { Case } from "../exam.ts";
-import { formatName } from "./summary.ts";
 
 const INPUT_LENGTH = 60;
 

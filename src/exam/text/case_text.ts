@@ -16,12 +16,14 @@ import {
 } from "../../report/text_parts/block.ts";
 import { indented, UNPAINTED } from "../../report/text_parts/labelled.ts";
 import type { Answer, CaseRow } from "../answer/answer.ts";
+import { formatCaseCommand, type SummarizedCase } from "../answer/case_summary.ts";
+import { nameInProgram } from "../answer/programs_exam.ts";
+import { formatName } from "../case_facts.ts";
 import { describeGroups } from "../cross/cross_messages.ts";
-import { sharedFaultOf } from "../cross/shared_fault.ts";
 import type { Case } from "../exam.ts";
-import { nameInProgram } from "../programs_exam.ts";
+import { sharedFaultOf } from "../verdict/shared_fault.ts";
+import { caseLines } from "./case_lines.ts";
 import { sideBlocks, withoutDescribedSides } from "./side_blocks.ts";
-import { caseLines, formatCaseCommand, formatName, type SummarizedCase } from "./summary.ts";
 
 /** Renders a case's report, with a command if the programs share a fault. */
 export function renderCase(

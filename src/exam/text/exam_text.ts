@@ -11,27 +11,21 @@ import {
   UNPAINTED,
 } from "../../report/text_parts/labelled.ts";
 import { passedParameters } from "../../report/text_parts/local_commands.ts";
+import { hasRandomSuite } from "../answer/advice/advice.ts";
 import type { Answer } from "../answer/answer.ts";
+import { caseSummary, type SummarizedCase, totalsLine } from "../answer/case_summary.ts";
 import { chooseAnswer } from "../answer/choose_answer.ts";
+import { formatName, isDigestsFailure } from "../case_facts.ts";
 import { notableCases } from "../cross/cross_conclusion.ts";
 import { crossTable } from "../cross/cross_messages.ts";
 import { describeOffset, shownDivergence } from "../divergence/shown_divergence.ts";
 import type { Case, Exam } from "../exam.ts";
 import type { ExamFailure } from "../verdict/exam_status.ts";
-import { hasRandomSuite } from "./advice.ts";
 import { renderAnswers, renderRemarks } from "./answer_text.ts";
 import { CaseLabels, withInputColumn } from "./case_labels.ts";
+import { describeOutcome, noteLine } from "./case_lines.ts";
 import { passesWithKnownFailures, regressionsFirst } from "./case_order.ts";
 import { isRepeatOf, renderTitledCase } from "./case_text.ts";
-import {
-  caseSummary,
-  describeOutcome,
-  formatName,
-  isDigestsFailure,
-  noteLine,
-  type SummarizedCase,
-  totalsLine,
-} from "./summary.ts";
 
 /**
  * Above this many cases, the table omits those that passed. Also limits the full reports under

@@ -28,12 +28,13 @@ import {
   withDumpHashed,
   withDumpSaved,
 } from "../../report/text_parts/runnable_command.ts";
+import { describeMissingFlags } from "../answer/advice/advice.ts";
 import type { Answer } from "../answer/answer.ts";
+import { reportSummaryOf } from "../answer/case_summary.ts";
 import { hasPart, type LeadPart } from "../answer/leads.ts";
+import { isDigestsFailure } from "../case_facts.ts";
 import type { Case } from "../exam.ts";
-import { describeMissingFlags } from "./advice.ts";
 import { renderCase, renderTitledCase } from "./case_text.ts";
-import { isDigestsFailure, reportSummaryOf } from "./summary.ts";
 
 /** Renders a plain exam's lead and example run. --details adds the other findings. */
 

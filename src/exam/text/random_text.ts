@@ -7,13 +7,15 @@ import { type Block, block, prose, renderBlocks } from "../../report/text_parts/
 import { indented, type Paint, paragraphs, UNPAINTED } from "../../report/text_parts/labelled.ts";
 import { dumpFileIn, withDumpHashed } from "../../report/text_parts/runnable_command.ts";
 import { visible } from "../../report/text_parts/visible.ts";
+import { remarkBlocks } from "../answer/advice/advice.ts";
+import { caseSummary } from "../answer/case_summary.ts";
+import { adviceLines, buildCaseCommand } from "../answer/programs_exam.ts";
+import { isDigestsFailure } from "../case_facts.ts";
 import type { Case, Exam } from "../exam.ts";
-import { adviceLines, buildCaseCommand } from "../programs_exam.ts";
 import { decideExamStatus, listExamFailures } from "../verdict/exam_status.ts";
 import { describeRandomRuns } from "../verdict/random_totals.ts";
-import { remarkBlocks } from "./advice.ts";
+import { stderrLines } from "./case_lines.ts";
 import { failedLine, failureLines } from "./exam_text.ts";
-import { caseSummary, isDigestsFailure, stderrLines } from "./summary.ts";
 
 type RandomExam = NonNullable<Exam["random"]>;
 

@@ -1,12 +1,12 @@
 import { renderText } from "../../report/text.ts";
 import { causeDocument } from "../../report/with_answer.ts";
+import { totalsLine } from "../answer/case_summary.ts";
 import { chooseAnswer } from "../answer/choose_answer.ts";
+import type { Programs } from "../answer/programs_exam.ts";
 import type { Case, Exam } from "../exam.ts";
-import { isSingleReport } from "../exam_of.ts";
-import type { Programs } from "../programs_exam.ts";
+import { isSingleReport } from "../verdict/exam_of.ts";
 import { decideExamStatus } from "../verdict/exam_status.ts";
 import { renderAnswers } from "./answer_text.ts";
-import { totalsLine } from "./summary.ts";
 
 /**
  * Adds the `answer` and `status` fields to an exam's JSON. Kept apart from `withAnswer`, so that

@@ -12,7 +12,6 @@ import {
   type Refusals,
   updateCapabilities,
 } from "../executions/capabilities.ts";
-import { adviseWithout, findUnusableFlags } from "../executions/name_clashes.ts";
 import {
   type CaseOutputs,
   type GivenOutput,
@@ -22,6 +21,7 @@ import {
 } from "../executions/outputs.ts";
 import { type CaseVerdict, decideCase, type ProgramTraits, UNKNOWN_TRAITS } from "./decide_case.ts";
 import { countBadCases, decideExamStatus } from "./exam_status.ts";
+import { adviseWithout, findUnusableFlags } from "./name_clashes.ts";
 import { STOPPED_NOTE } from "./timeouts.ts";
 
 /**

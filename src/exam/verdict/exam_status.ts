@@ -1,7 +1,7 @@
 import { joinList } from "../../base/text/lists.ts";
 import { allOf, plural } from "../../base/text/plural.ts";
+import { formatName } from "../case_facts.ts";
 import type { Exam } from "../exam.ts";
-import { formatName } from "../text/summary.ts";
 
 /**
  * Decides whether an exam passed. Every format prints this status, and the exit code must agree

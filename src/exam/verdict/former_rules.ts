@@ -1,4 +1,3 @@
-import { crashIn } from "../../base/text/error_output.ts";
 import { formerHashOf, UNDECIDED } from "../../custom_labs/cases/execution_rules.ts";
 import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
 import type { Manifest } from "../../custom_labs/golden/manifest.ts";
@@ -11,16 +10,6 @@ import {
 import { readDumpOutput } from "../executions/read_outputs.ts";
 
 /** Verdicts on cases that 0.8.0 may have recorded. See src/custom_labs/cases/execution_rules.ts. */
-
-/**
- * Whether a program may have failed only because it needs --dump. A sanitizer report is always a
- * bug.
- */
-export function mayBeMissingFlag(execution: Execution): boolean {
-  if (execution.kind !== "trouble") return false;
-  const { kind, stderr } = execution.trouble;
-  return (kind === "crashed" || kind === "refused") && crashIn(stderr) !== "sanitizer";
-}
 
 /**
  * Turns a mismatch into an error if the program's output is what 0.8.0 would expect. Never produces

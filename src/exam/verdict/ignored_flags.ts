@@ -1,12 +1,10 @@
-import type { CaseEvidence } from "../../diagnose/program/evidence.ts";
 import { expectedHash } from "../../engine/expected.ts";
-import { tryScenario } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { assayFlagsOf } from "../../labs/scenario_flags.ts";
 import type { HashProbe } from "../divergence/wrong_length.ts";
 import { loadProbes } from "../plan/auto_suite.ts";
+import { type HashedScenario, hashWithout, scenarioWithout } from "../plan/hash_without.ts";
 
-export type HashedScenario = Pick<CaseEvidence, "scenario" | "final">;
 type Program = Pick<HashProbe, "hash" | "prepare">;
 
 /**
@@ -75,22 +73,6 @@ async function areHashesWithout(
     if ((await hashWithout(names, scenario)) !== final?.sha256) return false;
   }
   return true;
-}
-
-/**
- * Returns a scenario's expected hash with some parameters removed; null if that scenario is
- * invalid.
- */
-export async function hashWithout(
-  names: readonly string[],
-  scenario: Scenario,
-): Promise<string | null> {
-  const plain = scenarioWithout(names, scenario);
-  return plain && expectedHash(plain);
-}
-
-function scenarioWithout(names: readonly string[], { lab, query }: Scenario): Scenario | null {
-  return tryScenario(lab, new Map(query.filter(([name]) => !names.includes(name))));
 }
 
 /**

@@ -1,8 +1,8 @@
 import { chooseFilesFinding } from "../../report/dump/verdict_text.ts";
 import type { Report } from "../../report/schema.ts";
-import { contradictsKnownResult } from "../cross/known_results.ts";
+import { isDigestsFailure } from "../case_facts.ts";
 import type { Case, Cross, RunFailure } from "../exam.ts";
-import { isDigestsFailure } from "../text/summary.ts";
+import { contradictsKnownResult } from "./known_results.ts";
 
 /**
  * Says how each program did in a case, which is what a known-failing list is checked against. A

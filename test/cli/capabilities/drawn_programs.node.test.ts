@@ -1,8 +1,8 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { examineAll, planProgram } from "../../../src/cli/commands/exam/examine.ts";
-import { examinerOf } from "../../../src/cli/commands/exam/examine_scenario.ts";
-import { customLabPlanner } from "../../../src/cli/commands/exam/planned_runs.ts";
+import { examineAll, planProgram } from "../../../src/cli/examiner/examine.ts";
+import { customLabPlanner } from "../../../src/cli/examiner/planned_runs.ts";
+import { examinerOf } from "../../../src/cli/examiner/simulated/examine_scenario.ts";
 import { stateOracleOf } from "../../../src/cli/oracles/oracles.ts";
 import { DigestChecker } from "../../../src/cli/program/digest_checker.ts";
 import { LocalChecker } from "../../../src/engine/local_checker.ts";

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { randomCases, suiteCases } from "../../../src/cli/commands/exam/cases.ts";
+import { randomCases, suiteCases } from "../../../src/cli/examiner/cases.ts";
 import { type Exam, examSchema } from "../../../src/exam/exam.ts";
 import { REPORT_FORMATS } from "../../../src/exam/formats/formats.ts";
 import { instantiateScenario, scenarioOfFlags } from "../../../src/labs/define.ts";

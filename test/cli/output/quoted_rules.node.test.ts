@@ -12,7 +12,7 @@ import {
   type SuspectedRules,
   withInputs,
 } from "../../../src/diagnose/rules/suspect.ts";
-import type { ExplainedChange, ExplainResponse } from "../../../src/exam/explain/explain_schema.ts";
+import type { ExplainedChange, ExplainResponse } from "../../../src/exam/explain_schema.ts";
 import { findLab, LABS } from "../../../src/labs/index.ts";
 import type { Lab } from "../../../src/labs/lab.ts";
 import type { RuleId } from "../../../src/labs/parts/rule_id.ts";

@@ -2,18 +2,18 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { OracleError } from "../../../src/cli/arguments/usage.ts";
-import { type ExamConfig, examine } from "../../../src/cli/commands/exam/examine_scenario.ts";
+import { type ExamConfig, examine } from "../../../src/cli/examiner/simulated/examine_scenario.ts";
 import {
   type Fingerprint,
   fingerprintFailure,
   isAlike,
-} from "../../../src/cli/commands/exam/shrink.ts";
+} from "../../../src/cli/examiner/simulated/shrink.ts";
 import { stateOracleOf } from "../../../src/cli/oracles/oracles.ts";
 import { DigestChecker } from "../../../src/cli/program/digest_checker.ts";
 import { checkDigests } from "../../../src/diagnose/check/check_digests.ts";
 import { wholeRun } from "../../../src/diagnose/digests/digests_comparator.ts";
 import { LocalChecker } from "../../../src/engine/local_checker.ts";
-import { caseSummary } from "../../../src/exam/text/summary.ts";
+import { caseSummary } from "../../../src/exam/answer/case_summary.ts";
 import { computeDigests } from "../../../src/labs/digests/digests.ts";
 import { simulate, toExpected } from "../../../src/labs/expected.ts";
 import type { Scenario } from "../../../src/labs/lab.ts";

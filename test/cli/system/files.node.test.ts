@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { readCommandLine } from "../../../src/cli/arguments/options.ts";
-import { suiteCases } from "../../../src/cli/commands/exam/cases.ts";
-import { readKnownFailing } from "../../../src/cli/commands/exam/known_file.ts";
+import { suiteCases } from "../../../src/cli/examiner/cases.ts";
+import { readKnownFailing } from "../../../src/cli/examiner/known_file.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
 import { caseOf } from "../../exam/exams.ts";
 import { published, temporaryFolder, write } from "../support.ts";

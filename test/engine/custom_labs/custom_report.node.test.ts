@@ -7,8 +7,8 @@ import { customCase, openCustomLab } from "../../../src/custom_labs/custom_lab.t
 import { checkCustomOutput } from "../../../src/engine/custom_labs/check_custom.ts";
 import { checkServed } from "../../../src/engine/custom_labs/check_served.ts";
 import { compareInMemory } from "../../../src/engine/files/compare_bytes.ts";
+import { reportInOneLine } from "../../../src/exam/answer/case_summary.ts";
 import { shownDivergence } from "../../../src/exam/divergence/shown_divergence.ts";
-import { reportInOneLine } from "../../../src/exam/text/summary.ts";
 import { certaintyLabel, isSure } from "../../../src/report/cause.ts";
 import { summarizeReport } from "../../../src/report/report_summary.ts";
 import { type Report, reportSchema } from "../../../src/report/schema.ts";

@@ -1,10 +1,10 @@
 import { expect } from "vitest";
 import { chooseAnswer } from "../../../src/exam/answer/choose_answer.ts";
-import { examOfReport } from "../../../src/exam/exam_of.ts";
 import { renderGithub } from "../../../src/exam/formats/github.ts";
 import { renderSarif } from "../../../src/exam/formats/sarif.ts";
 import { renderTap } from "../../../src/exam/formats/tap.ts";
 import { renderExamText } from "../../../src/exam/text/exam_text.ts";
+import { examOfReport } from "../../../src/exam/verdict/exam_of.ts";
 import { withGuess } from "../../../src/report/dump/guessed_report.ts";
 import { withRebuiltDump } from "../../../src/report/dump/rebuilt_dump.ts";
 import { renderText } from "../../../src/report/text.ts";

@@ -1,9 +1,9 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { decideCross } from "../../../src/exam/cross/decide_cross.ts";
-import { enforceKnownResults } from "../../../src/exam/cross/known_results.ts";
 import { UNKNOWN_TRAITS } from "../../../src/exam/verdict/decide_case.ts";
 import { KnownFailing } from "../../../src/exam/verdict/known_failing/known_failing.ts";
+import { enforceKnownResults } from "../../../src/exam/verdict/known_results.ts";
 import { CRASHED, REJECTED, UNCOMPARED } from "../executions/outputs.ts";
 
 /**

@@ -5,7 +5,6 @@ import { findDumpViolations } from "../../../src/diagnose/check/violations.ts";
 import { fieldsOf } from "../../../src/dumps/layout/fields.ts";
 import { crossCase } from "../../../src/exam/cross/cross_case.ts";
 import { describeInvariantCoverage } from "../../../src/exam/cross/invariant_messages.ts";
-import { enforceKnownResults } from "../../../src/exam/cross/known_results.ts";
 import {
   isCheckStopped,
   type PeerDumpSource,
@@ -14,6 +13,7 @@ import {
 import type { Case, RunFailure } from "../../../src/exam/exam.ts";
 import type { Execution } from "../../../src/exam/executions/outputs.ts";
 import { UNKNOWN_TRAITS } from "../../../src/exam/verdict/decide_case.ts";
+import { enforceKnownResults } from "../../../src/exam/verdict/known_results.ts";
 import { scenarioOfFlags } from "../../../src/labs/define.ts";
 import { simulate } from "../../../src/labs/expected.ts";
 import { zab } from "../../../src/labs/zab/index.ts";

@@ -4,12 +4,12 @@ import type { RunOutput } from "../../../src/diagnose/explain/run_outputs.ts";
 import { caseEvidence } from "../../../src/diagnose/program/evidence.ts";
 import { explainResponse } from "../../../src/exam/explain/explain_document.ts";
 import { renderResponseMarkdown } from "../../../src/exam/explain/explain_markdown.ts";
-import { explainResponseSchema } from "../../../src/exam/explain/explain_schema.ts";
 import {
   explainRunOutputs,
   type ProgramExplanation,
 } from "../../../src/exam/explain/find_explanation.ts";
 import { renderResponseText } from "../../../src/exam/explain/response_text.ts";
+import { explainResponseSchema } from "../../../src/exam/explain_schema.ts";
 import { instantiateScenario, listedScenarios, scenarioOfFlags } from "../../../src/labs/define.ts";
 import { findLab } from "../../../src/labs/index.ts";
 import type { Lab, RunOptions, Scenario } from "../../../src/labs/lab.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { Case, Outcome } from "../../../src/exam/exam.ts";
-import { buildExam } from "../../../src/exam/exam_of.ts";
 import { PROGRAMS_FORMATS } from "../../../src/exam/formats/programs_formats.ts";
+import { buildExam } from "../../../src/exam/verdict/exam_of.ts";
 
 const VERSIONS = { engine: "1.0.0", specification: "layout", suite_sha256: "0".repeat(64) };
 const ACCEPTED = { kind: "accepted", message: "it accepted the input", stderr: "" } as const;

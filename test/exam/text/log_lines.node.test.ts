@@ -7,8 +7,8 @@ import { stateDivergence } from "../../../src/exam/divergence/divergence_message
 import type { Compared, Exam, RunFailure } from "../../../src/exam/exam.ts";
 import { classifyRunFailure } from "../../../src/exam/executions/ending.ts";
 import { readFailedExecution } from "../../../src/exam/executions/read_outputs.ts";
-import type { ExplainResponse } from "../../../src/exam/explain/explain_schema.ts";
 import { triedBlocks } from "../../../src/exam/explain/response_text.ts";
+import type { ExplainResponse } from "../../../src/exam/explain_schema.ts";
 import { renderExamText } from "../../../src/exam/text/exam_text.ts";
 import { scoreVerdicts } from "../../../src/exam/verdict/check_suite.ts";
 import { decideCase } from "../../../src/exam/verdict/decide_case.ts";

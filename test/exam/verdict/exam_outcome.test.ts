@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { buildExam } from "../../../src/exam/exam_of.ts";
 import { examOutcome } from "../../../src/exam/verdict/decide_suite.ts";
+import { buildExam } from "../../../src/exam/verdict/exam_of.ts";
 import { decideExamStatus, listExamFailures } from "../../../src/exam/verdict/exam_status.ts";
 
 /** `examOutcome` gives the exit code, which must agree with the status that reports show. */

@@ -1,9 +1,9 @@
 import { expect, test, vi } from "vitest";
 import { expectedHash } from "../../../src/engine/expected.ts";
+import { hashWithout } from "../../../src/exam/plan/hash_without.ts";
 import {
   findIgnoredFlags,
   findIgnoredRequirements,
-  hashWithout,
 } from "../../../src/exam/verdict/ignored_flags.ts";
 import { scenarioOfFlags } from "../../../src/labs/define.ts";
 import { zab } from "../../../src/labs/zab/index.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { verify } from "../../../src/engine/verify.ts";
-import { caseLines } from "../../../src/exam/text/summary.ts";
+import { caseLines } from "../../../src/exam/text/case_lines.ts";
 import { afterStep } from "../../../src/labs/define.ts";
 import { simulate } from "../../../src/labs/expected.ts";
 import { findLab } from "../../../src/labs/index.ts";

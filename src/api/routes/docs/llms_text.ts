@@ -1,5 +1,5 @@
 import type { ServedLab } from "../../../custom_labs/lab_files.ts";
-import { crossCommand } from "../../../exam/text/next_exams.ts";
+import { crossCommand } from "../../../exam/answer/advice/next_exams.ts";
 import type { Labs } from "../../../labs/lab_entry.ts";
 import { FROM_SPECIFICATION, IF_COURSE } from "../../../report/course/course_messages.ts";
 import { manualPageOf } from "../../../report/links/manual_address.ts";

@@ -1,7 +1,7 @@
 import { Problem, type ProblemItem } from "../../../base/errors.ts";
 import { LIMITS } from "../../../base/limits.ts";
 import type { RunOutput } from "../../../diagnose/explain/run_outputs.ts";
-import { explainResponseSchema } from "../../../exam/explain/explain_schema.ts";
+import { explainResponseSchema } from "../../../exam/explain_schema.ts";
 import { withoutFilledDefaults } from "../../../labs/default_values.ts";
 import { tryScenario } from "../../../labs/define.ts";
 import type { Lab, Scenario } from "../../../labs/lab.ts";

@@ -3,7 +3,7 @@ import { hex } from "../../../base/hex.ts";
 import { shellSyntaxIn, splitWords } from "../../../base/text/split_words.ts";
 import { copyName, inputHref } from "../../../custom_labs/inputs/input_cases.ts";
 import type { ExecutionRequest, Instructions } from "../../../exam/curl_job/posted_suite.ts";
-import { PERTURBATION } from "../../../exam/executions/perturbation.ts";
+import { PERTURBATION } from "../../../exam/verdict/perturbation.ts";
 
 /**
  * Formats instructions for post_dumps.sh, one per line. Users keep copies of that script, so the

@@ -11,8 +11,8 @@ import {
   type HashesOfSuite,
   type SubmittedHashes,
 } from "../../../exam/curl_job/score_hashes.ts";
-import { buildExam } from "../../../exam/exam_of.ts";
 import { renderAnswers, renderRemarks } from "../../../exam/text/answer_text.ts";
+import { buildExam } from "../../../exam/verdict/exam_of.ts";
 import { scoreDocument } from "../../../exam/verdict/score.ts";
 import { instantiateScenario } from "../../../labs/define.ts";
 import type { Lab } from "../../../labs/lab.ts";

@@ -1,8 +1,8 @@
+import { BISECTION } from "../../../exam/answer/exam_commands.ts";
 import type { Exam } from "../../../exam/exam.ts";
-import { BISECTION } from "../../../exam/exam_commands.ts";
-import { buildExam } from "../../../exam/exam_of.ts";
 import { buildSettingsFields } from "../../../exam/executions/capabilities.ts";
 import { renderExamText } from "../../../exam/text/exam_text.ts";
+import { buildExam } from "../../../exam/verdict/exam_of.ts";
 import { UNPAINTED } from "../../../report/text_parts/labelled.ts";
 import {
   type CommandLine,
@@ -13,6 +13,7 @@ import {
   resolveScenarioFlags,
 } from "../../arguments/options.ts";
 import { exitCodeOf, type Invocation, UsageError } from "../../arguments/usage.ts";
+import { buildExamConfig, oracleVersions } from "../../examiner/simulated/examine_scenario.ts";
 import { findLabFolder } from "../../lab_folder/lab_option.ts";
 import { checkerOf, stateOracleOf } from "../../oracles/oracles.ts";
 import { findArtifact } from "../../output/artifact.ts";
@@ -27,7 +28,6 @@ import {
 } from "../../program/program_settings.ts";
 import { UserProgram } from "../../program/user_program.ts";
 import { PAUSING_CONTEXT } from "../../system/interruption.ts";
-import { buildExamConfig, oracleVersions } from "../exam/examine_scenario.ts";
 import { bisectByShorterRuns } from "./bisect_shorter_runs.ts";
 import { SimulatedSteps } from "./bisect_simulated.ts";
 import { type BisectResult, bisectCase } from "./bisection.ts";

@@ -9,10 +9,10 @@ import { recordingProgram } from "../../../custom_labs/golden/manifest_program.t
 import { ignoresNothing } from "../../../engine/custom_labs/lab_settings.ts";
 import { maskOutputs } from "../../../engine/custom_labs/secrets/masked_outputs.ts";
 import { stateDifference } from "../../../engine/files/compare_states.ts";
+import { folderCommand, referenceToBisect } from "../../../exam/answer/exam_commands.ts";
+import { isDigestsFailure } from "../../../exam/case_facts.ts";
 import type { Case, Exam } from "../../../exam/exam.ts";
-import { folderCommand, referenceToBisect } from "../../../exam/exam_commands.ts";
 import { badOutput } from "../../../exam/executions/outputs.ts";
-import { isDigestsFailure } from "../../../exam/text/summary.ts";
 import type { DigestList, ReferenceDump } from "../../../labs/any_lab.ts";
 import { renderText } from "../../../report/text.ts";
 import {
@@ -26,13 +26,13 @@ import { type Paint, paragraphs, verdictLine } from "../../../report/text_parts/
 import { visible, visibleWord } from "../../../report/text_parts/visible.ts";
 import { integerOption } from "../../arguments/options.ts";
 import { notice, UsageError } from "../../arguments/usage.ts";
+import { CustomLabProgram } from "../../examiner/exam_custom_lab.ts";
+import { caseOfRun } from "../../examiner/examine.ts";
 import { checkCustomDump } from "../../lab_folder/folder_report.ts";
 import { type CustomLabContext, folderCase, folderInfoOf } from "../../lab_folder/lab_context.ts";
 import { collectDigests } from "../../program/collect_case.ts";
 import { failureWithFlag, ProgramFailure } from "../../program/program_feed.ts";
 import { outputFlag, type UserProgram } from "../../program/user_program.ts";
-import { CustomLabProgram } from "../exam/exam_custom_lab.ts";
-import { caseOfRun } from "../exam/examine.ts";
 import {
   type BisectResult,
   bisectCase,

@@ -8,11 +8,11 @@ import { EMPTY_SUMMARY } from "../../../report/report_summary.ts";
 import { renderParagraphs } from "../../../report/text_parts/block.ts";
 import { type Paint, verdictLine } from "../../../report/text_parts/labelled.ts";
 import { withDumpSaved } from "../../../report/text_parts/runnable_command.ts";
+import { caseOfRun } from "../../examiner/examine.ts";
+import { DivergenceSearch } from "../../examiner/simulated/divergence_search.ts";
+import { type ExamConfig, examinerOf } from "../../examiner/simulated/examine_scenario.ts";
 import { describeMissingDumpAfter } from "../../program/collect_scenario.ts";
 import { findDifferingRuns, hashesOfOutputs } from "../../program/differing_runs.ts";
-import { DivergenceSearch } from "../exam/divergence_search.ts";
-import { caseOfRun } from "../exam/examine.ts";
-import { type ExamConfig, examinerOf } from "../exam/examine_scenario.ts";
 import { type BisectResult, matchResult } from "./bisection.ts";
 
 /** `assay bisect` for a program without --dump-after. */

@@ -20,13 +20,13 @@ import { stepSummaryLines } from "../../../report/runs/trace_messages.ts";
 import type { DiagnosisDocument, Report } from "../../../report/schema.ts";
 import { withProgramCommand } from "../../../report/text_parts/dump_commands.ts";
 import { OracleError } from "../../arguments/usage.ts";
+import { formatScenarioCommand } from "../../examiner/simulated/examine_scenario.ts";
 import type { Checker } from "../../oracles/oracles.ts";
 import type { StateOracle } from "../../oracles/state_oracle.ts";
 import { lacksFlag } from "../../program/collect_scenario.ts";
 import { COMPARED_RUNS, findDifferingDigests } from "../../program/differing_runs.ts";
 import { runProgram, type TimedProgram } from "../../program/program.ts";
 import { failureWithFlag, ProgramFailure, streamOutput } from "../../program/program_feed.ts";
-import { formatScenarioCommand } from "../exam/examine_scenario.ts";
 import {
   type BisectResult,
   failedRunVerdict,

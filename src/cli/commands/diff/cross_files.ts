@@ -9,15 +9,15 @@ import {
 } from "../../../exam/cross/compare_peers.ts";
 import { crossCase } from "../../../exam/cross/cross_case.ts";
 import { groupOutputs } from "../../../exam/cross/group_outputs.ts";
-import { buildExam } from "../../../exam/exam_of.ts";
-import { caseLines } from "../../../exam/text/summary.ts";
+import { caseLines } from "../../../exam/text/case_lines.ts";
+import { buildExam } from "../../../exam/verdict/exam_of.ts";
 import type { Report } from "../../../report/schema.ts";
 import type { CommandLine } from "../../arguments/options.ts";
 import { exitCodeOf, notice, UsageError } from "../../arguments/usage.ts";
 import { findArtifact } from "../../output/artifact.ts";
 import { writeOutputs } from "../../output/exam_output.ts";
 import { isFolder, isLong, readFileDump } from "../../system/files.ts";
-import { longText } from "./long_files.ts";
+import { longText } from "../../system/long_files.ts";
 
 /** Implements `assay diff A B C`. `pasted` has the inline byte arguments. Returns the exit code. */
 export async function diffSeveral(

@@ -92,7 +92,7 @@ async function reportOn(
   pasted: readonly (NamedFile | null)[] = [],
 ): Promise<Report> {
   if (comparer.takesLongTexts && pasted.length === 0 && (isLong(a) || isLong(b))) {
-    const { longText } = await import("./long_files.ts");
+    const { longText } = await import("../../system/long_files.ts");
     return comparer.compareLong(longText(a), longText(b));
   }
   const expected = pasted[0] ?? { name: a, bytes: readFileDump(a), hasNoPath: isStreamedInput(a) };

@@ -3,7 +3,6 @@ import { Problem } from "../../../base/errors.ts";
 import type { CompareContext, Comparer } from "../../../engine/files/compare.ts";
 import type { CompareOptions } from "../../../engine/files/compare_options.ts";
 import type { Case } from "../../../exam/exam.ts";
-import { buildExam, TWO_FOLDERS } from "../../../exam/exam_of.ts";
 import { pairFolders, planFolders } from "../../../exam/folders/compare_folders.ts";
 import {
   describeAgreeing,
@@ -12,6 +11,7 @@ import {
   wrongFilesTable,
 } from "../../../exam/folders/folder_messages.ts";
 import { judgeFolders } from "../../../exam/folders/folder_verdict.ts";
+import { buildExam, TWO_FOLDERS } from "../../../exam/verdict/exam_of.ts";
 import { labOfFiles } from "../../../report/files/files_report.ts";
 import type { Report } from "../../../report/schema.ts";
 import { renderText } from "../../../report/text.ts";

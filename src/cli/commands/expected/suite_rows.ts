@@ -7,8 +7,8 @@ import { type AnyLab, expectedDumpSize } from "../../../labs/any_lab.ts";
 import type { Lab } from "../../../labs/lab.ts";
 import { idInLab } from "../../../labs/parts/suite.ts";
 import { UsageError } from "../../arguments/usage.ts";
+import { suiteCases } from "../../examiner/cases.ts";
 import type { CustomLabContext } from "../../lab_folder/lab_context.ts";
-import { suiteCases } from "../exam/cases.ts";
 
 /** `suite` is a built-in suite or a suite file. Hashes in the file are ignored. */
 export async function listSimulatedRows(lab: Lab, suite: string): Promise<SuiteRow[]> {

@@ -1,12 +1,12 @@
 import { errorSummary } from "../../../base/text/error_output.ts";
 import { readFailedExecution } from "../../../exam/executions/read_outputs.ts";
-import type { ExplainReport } from "../../../exam/explain/explain_schema.ts";
+import type { ExplainReport } from "../../../exam/explain_schema.ts";
 import type { Scenario } from "../../../labs/lab.ts";
+import type { Results } from "../../examiner/simulated/exam_cause.ts";
+import { formatScenarioCommand } from "../../examiner/simulated/examine_scenario.ts";
+import { shrink } from "../../examiner/simulated/shrink.ts";
 import { inPhase } from "../../output/terminal/status_line.ts";
 import { runProgram } from "../../program/program.ts";
-import type { Results } from "../exam/exam_cause.ts";
-import { formatScenarioCommand } from "../exam/examine_scenario.ts";
-import { shrink } from "../exam/shrink.ts";
 import type { ExplainInput } from "./explain_input.ts";
 
 /**

@@ -1,5 +1,6 @@
 import type { Diagnosis } from "../../../diagnose/findings.ts";
 import { courseMarksOf, extentOf } from "../../../diagnose/program/evidence.ts";
+import { EXPLANATION } from "../../../exam/answer/exam_commands.ts";
 import { summarizeCaseOutcomes } from "../../../exam/cause/case_findings.ts";
 import {
   chooseCause,
@@ -9,8 +10,6 @@ import {
 } from "../../../exam/cause/choose_cause.ts";
 import { concludedCases } from "../../../exam/cause/conclusion.ts";
 import type { Conclusion, Exam } from "../../../exam/exam.ts";
-import { EXPLANATION } from "../../../exam/exam_commands.ts";
-import { buildExam } from "../../../exam/exam_of.ts";
 import type { ContractCheck } from "../../../exam/executions/contract.ts";
 import { explainResponse } from "../../../exam/explain/explain_document.ts";
 import {
@@ -19,10 +18,11 @@ import {
   requestMissingScenarios,
 } from "../../../exam/explain/find_explanation.ts";
 import { knownCapabilities, summarizeTally } from "../../../exam/verdict/decide_suite.ts";
+import { buildExam } from "../../../exam/verdict/exam_of.ts";
 import type { CourseMarks } from "../../../labs/parts/course.ts";
 import type { RunDivergence } from "../../../report/divergence_schema.ts";
-import { applyCause, createDriver, listOutcomes } from "../exam/exam_cause.ts";
-import { oracleVersions } from "../exam/examine_scenario.ts";
+import { applyCause, createDriver, listOutcomes } from "../../examiner/simulated/exam_cause.ts";
+import { oracleVersions } from "../../examiner/simulated/examine_scenario.ts";
 import type { ExplainInput } from "./explain_input.ts";
 import { type ExaminedProgram, hasNoFinding } from "./find_failures.ts";
 import { LongerSearch } from "./longer_search.ts";

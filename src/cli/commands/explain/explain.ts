@@ -18,6 +18,7 @@ import {
   resolveScenarioFlags,
 } from "../../arguments/options.ts";
 import { EXIT, EXIT_CODES } from "../../arguments/usage.ts";
+import { buildExamConfig } from "../../examiner/simulated/examine_scenario.ts";
 import { readEndpoint } from "../../oracles/http_oracle.ts";
 import { batchOracleOf, checkerOf } from "../../oracles/oracles.ts";
 import { checkOutputs, type Renderers, writeFormats } from "../../output/output.ts";
@@ -29,7 +30,6 @@ import {
   settingsOf,
 } from "../../program/program_settings.ts";
 import { interruptible } from "../../system/interruption.ts";
-import { buildExamConfig } from "../exam/examine_scenario.ts";
 import { explainProgram } from "./explain_program.ts";
 
 const RENDERERS: Renderers<[lab: Lab, explanation: Explanation, isDetailed: boolean]> = {

@@ -1,9 +1,9 @@
 import type { Exam } from "../../../exam/exam.ts";
 import type { Lab, Scenario } from "../../../labs/lab.ts";
+import type { ExamConfig } from "../../examiner/simulated/examine_scenario.ts";
 import type { BatchOracle } from "../../oracles/batch_oracle.ts";
 import type { StepLogger } from "../../output/progress.ts";
 import type { Interruption } from "../../system/interruption.ts";
-import type { ExamConfig } from "../exam/examine_scenario.ts";
 
 export interface ExplainInput {
   readonly lab: Lab;

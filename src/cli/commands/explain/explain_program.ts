@@ -1,3 +1,4 @@
+import { summarizeDumpCause } from "../../../exam/cause/dump_cause.ts";
 import type { Case, Exam } from "../../../exam/exam.ts";
 import {
   type Capabilities,
@@ -6,15 +7,14 @@ import {
   withFlagResult,
 } from "../../../exam/executions/capabilities.ts";
 import type { ContractCheck } from "../../../exam/executions/contract.ts";
-import type { ExplainReport } from "../../../exam/explain/explain_schema.ts";
 import type { Explanation } from "../../../exam/explain/explain_text.ts";
-import { summarizeDumpCause } from "../../../exam/text/advice.ts";
+import type { ExplainReport } from "../../../exam/explain_schema.ts";
 import { knownCapabilities } from "../../../exam/verdict/decide_suite.ts";
 import { SCHEMA_VERSION } from "../../../labs/version.ts";
+import { runContractChecks } from "../../examiner/contract/contract_checks.ts";
+import { findBadScenario, withBadScenario } from "../../examiner/contract/contract_suite.ts";
 import { brokenRuleOf } from "../../output/quoted_rules.ts";
 import { inPhase } from "../../output/terminal/status_line.ts";
-import { runContractChecks } from "../contract/contract_checks.ts";
-import { findBadScenario, withBadScenario } from "../contract/contract_suite.ts";
 import { contractScenario } from "./contract_scenario.ts";
 import { summariseCrashes } from "./crashes.ts";
 import { diagnoseProgram } from "./diagnose_program.ts";

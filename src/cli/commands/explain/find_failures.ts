@@ -10,14 +10,19 @@ import { classifyLargeRun, type SuiteTally } from "../../../exam/verdict/decide_
 import { listedScenarios } from "../../../labs/define.ts";
 import { Draws } from "../../../labs/kernel/draws.ts";
 import { assayFlagsOf } from "../../../labs/scenario_flags.ts";
+import { largeCaseOf, nameScenario, type SuiteCase } from "../../examiner/cases.ts";
+import {
+  examineAfter,
+  examineAll,
+  planProgram,
+  resultsForProgram,
+} from "../../examiner/examine.ts";
+import { plannerOf, withEveryOutput } from "../../examiner/planned_runs.ts";
+import { batchedExaminer } from "../../examiner/simulated/batched_examiner.ts";
+import type { Results } from "../../examiner/simulated/exam_cause.ts";
+import { type ExamConfig, examinerOf } from "../../examiner/simulated/examine_scenario.ts";
 import { stateOracleOf } from "../../oracles/oracles.ts";
 import { DigestChecker } from "../../program/digest_checker.ts";
-import { batchedExaminer } from "../exam/batched_examiner.ts";
-import { largeCaseOf, nameScenario, type SuiteCase } from "../exam/cases.ts";
-import type { Results } from "../exam/exam_cause.ts";
-import { examineAfter, examineAll, planProgram, resultsForProgram } from "../exam/examine.ts";
-import { type ExamConfig, examinerOf } from "../exam/examine_scenario.ts";
-import { plannerOf, withEveryOutput } from "../exam/planned_runs.ts";
 import type { ExplainInput } from "./explain_input.ts";
 
 /** Runs the exam of `assay explain`: the `auto` suite, then more scenarios if it passes. */

@@ -1,11 +1,11 @@
 import { LIMITS } from "../../../base/limits.ts";
-import type { ExplainReport } from "../../../exam/explain/explain_schema.ts";
 import { describeWrongStep, type FirstWrongStep } from "../../../exam/explain/find_explanation.ts";
+import type { ExplainReport } from "../../../exam/explain_schema.ts";
 import type { Scenario } from "../../../labs/lab.ts";
+import type { Results } from "../../examiner/simulated/exam_cause.ts";
+import { examine, formatScenarioCommand } from "../../examiner/simulated/examine_scenario.ts";
+import { shrinkFailure } from "../../examiner/simulated/shrink.ts";
 import { inPhase } from "../../output/terminal/status_line.ts";
-import type { Results } from "../exam/exam_cause.ts";
-import { examine, formatScenarioCommand } from "../exam/examine_scenario.ts";
-import { shrinkFailure } from "../exam/shrink.ts";
 import type { ExplainInput } from "./explain_input.ts";
 
 export interface SmallestFailure {

@@ -2,9 +2,9 @@ import { LIMITS } from "../../../base/limits.ts";
 import type { Capabilities } from "../../../exam/executions/capabilities.ts";
 import type { TracedStep } from "../../../exam/explain/explain_text.ts";
 import type { RunDivergence } from "../../../report/divergence_schema.ts";
-import { DivergenceSearch } from "../exam/divergence_search.ts";
-import type { Results } from "../exam/exam_cause.ts";
-import { firstEventIn } from "../exam/first_event.ts";
+import { DivergenceSearch } from "../../examiner/simulated/divergence_search.ts";
+import type { Results } from "../../examiner/simulated/exam_cause.ts";
+import { firstEventIn } from "../../examiner/simulated/first_event.ts";
 import type { ExplainInput } from "./explain_input.ts";
 
 /** Reads a program's event logs, which an exam does only to explain a failed case. */

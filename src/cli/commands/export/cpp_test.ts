@@ -1,6 +1,6 @@
+import { HINTS, NO_HINT } from "../../lab_folder/offsets/test_messages.ts";
 import { cmakeSetup, MAIN_MACRO } from "./cmake_setup.ts";
 import { BODY_MARK, type TestLanguage } from "./test_language.ts";
-import { HINTS, NO_HINT } from "./test_messages.ts";
 
 export const cpp: TestLanguage = {
   file: "assay_test.cpp",

@@ -10,21 +10,21 @@ import { REGISTRY } from "../../../labs/registry.ts";
 import { type Paint, paragraphs } from "../../../report/text_parts/labelled.ts";
 import { type CommandLine, loadLabOption, readCommandLine } from "../../arguments/options.ts";
 import { EXIT, type Invocation, notice, UsageError } from "../../arguments/usage.ts";
+import { autoSuiteIn, suiteCases } from "../../examiner/cases.ts";
 import { labFolderOf } from "../../lab_folder/lab_option.ts";
+import { hasDigests, isForeignTable, offsetTable } from "../../lab_folder/offsets/offset_table.ts";
+import { ONLY_DUMPS } from "../../lab_folder/offsets/test_messages.ts";
 import {
   openLabFolder,
   printLabWarnings,
   withLabFileErrors,
 } from "../../lab_folder/open_folder.ts";
 import { renderForStdout } from "../../output/output.ts";
-import { autoSuiteIn, suiteCases } from "../exam/cases.ts";
 import { type ExportedLab, exportLab, takesConfig } from "./exported_lab.ts";
 import { LANGUAGES } from "./languages.ts";
 import { type NewFiles, writeNewFiles } from "./new_files.ts";
-import { hasDigests, isForeignTable, offsetTable } from "./offset_table.ts";
 import { testFile } from "./test_file.ts";
 import type { TestLanguage } from "./test_language.ts";
-import { ONLY_DUMPS } from "./test_messages.ts";
 import { describeTest } from "./test_steps.ts";
 
 export async function run(call: Invocation): Promise<number> {

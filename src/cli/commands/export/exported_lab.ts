@@ -16,10 +16,10 @@ import { kaitaiText } from "../../../dumps/layout/kaitai_text.ts";
 import { simulatedLab } from "../../../engine/local_checker.ts";
 import type { Lab } from "../../../labs/lab.ts";
 import { idInLab } from "../../../labs/parts/suite.ts";
+import type { SuiteCase } from "../../examiner/cases.ts";
 import { ATTRIBUTES, ATTRIBUTES_TEXT } from "../../lab_folder/golden_folder.ts";
 import { renderDumpForReview } from "../../lab_folder/review_text.ts";
 import { isFile } from "../../system/files.ts";
-import type { SuiteCase } from "../exam/cases.ts";
 import type { NewFiles } from "./new_files.ts";
 import { runbookHints } from "./runbook_hints.ts";
 

@@ -2,9 +2,9 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { globSync } from "tinyglobby";
 import { capitalise } from "../../../base/text/sentences.ts";
+import { HINTS, NO_HINT } from "../../lab_folder/offsets/test_messages.ts";
 import { goSetup } from "./go_setup.ts";
 import { BODY_MARK, type TestLanguage } from "./test_language.ts";
-import { HINTS, NO_HINT } from "./test_messages.ts";
 
 /** Finds the package name that a folder's Go files use, since the test must share it. */
 function packageIn(folder: string): string {

@@ -1,6 +1,6 @@
+import { HINTS, NO_HINT } from "../../lab_folder/offsets/test_messages.ts";
 import { CARGO_FILE, cargoSetup } from "./cargo_setup.ts";
 import { BODY_MARK, type TestLanguage } from "./test_language.ts";
-import { HINTS, NO_HINT } from "./test_messages.ts";
 
 /**
  * `panic!` and `assert!` get explicit arguments, because before Rust 2021 they don't format a lone

@@ -9,11 +9,11 @@ import { UsageError, warn } from "../../arguments/usage.ts";
 import type { CaseChange } from "../../lab_folder/case_change.ts";
 import { GoldenFolder } from "../../lab_folder/golden_folder.ts";
 import { isServedLab } from "../../lab_folder/lab_option.ts";
+import { renewOffsetTable } from "../../lab_folder/offsets/offset_table.ts";
 import { runCases } from "../../lab_folder/record_cases.ts";
 import type { Recording } from "../../lab_folder/recording.ts";
 import { isAbsent } from "../../system/files.ts";
 import type { HeldLock } from "../../system/lock_file.ts";
-import { renewOffsetTable } from "../export/offset_table.ts";
 import { appendLines } from "./extend_table.ts";
 import type { RandomPlan } from "./random_runs.ts";
 

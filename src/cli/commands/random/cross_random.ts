@@ -1,31 +1,34 @@
 import { errorSummary } from "../../../base/text/error_output.ts";
 import { plural } from "../../../base/text/plural.ts";
-import { enforceKnownResults } from "../../../exam/cross/known_results.ts";
 import type { Case } from "../../../exam/exam.ts";
 import type { NamedCase } from "../../../exam/plan/case_names.ts";
 import type { ResultRow } from "../../../exam/verdict/known_failing/ruling.ts";
+import { enforceKnownResults } from "../../../exam/verdict/known_results.ts";
 import type { Lab } from "../../../labs/lab.ts";
 import type { FailoverPlan } from "../../../labs/parts/failover_plan.ts";
 import { type CommandLine, parseJobs } from "../../arguments/options.ts";
+import type { SuiteCase } from "../../examiner/cases.ts";
+import { folderCrossLab } from "../../examiner/cross/cross_custom_lab.ts";
+import { writeCrossExam } from "../../examiner/cross/cross_exam.ts";
+import { CrossExaminer } from "../../examiner/cross/cross_examiner.ts";
+import { explainCross } from "../../examiner/cross/cross_findings.ts";
+import type { CrossFindings } from "../../examiner/cross/cross_lab.ts";
+import { simulatedCrossLab } from "../../examiner/cross/cross_simulated.ts";
+import type { ExaminedCase } from "../../examiner/examine.ts";
+import { customLabPlanner, type Planner, withEveryOutput } from "../../examiner/planned_runs.ts";
+import { requireFailoverFlag } from "../../examiner/simulated/failovers.ts";
+import { shrink } from "../../examiner/simulated/shrink.ts";
+import {
+  listReportedCases,
+  shrinkFirstFailures,
+} from "../../examiner/simulated/shrunk_failures.ts";
 import { caseOfFlags, type FolderCase, folderCase } from "../../lab_folder/lab_context.ts";
 import { clearOutputs } from "../../output/files/clear_reports.ts";
 import { createFirstFailureLogger } from "../../output/progress.ts";
 import { inPhase } from "../../output/terminal/status_line.ts";
 import type { ProgramSettings } from "../../program/program_settings.ts";
 import type { Interruption } from "../../system/interruption.ts";
-import type { SuiteCase } from "../exam/cases.ts";
-import { folderCrossLab } from "../exam/cross/cross_custom_lab.ts";
-import { writeCrossExam } from "../exam/cross/cross_exam.ts";
-import { CrossExaminer } from "../exam/cross/cross_examiner.ts";
-import { explainCross } from "../exam/cross/cross_findings.ts";
-import type { CrossFindings } from "../exam/cross/cross_lab.ts";
-import { simulatedCrossLab } from "../exam/cross/cross_simulated.ts";
-import type { ExaminedCase } from "../exam/examine.ts";
-import { customLabPlanner, type Planner, withEveryOutput } from "../exam/planned_runs.ts";
-import { shrink } from "../exam/shrink.ts";
-import { listReportedCases, shrinkFirstFailures } from "../exam/shrunk_failures.ts";
 import { type DrawnFlags, flagText, shrinkFlags } from "./drawn_flags.ts";
-import { requireFailoverFlag } from "./failovers.ts";
 import { notesOnUndrawnFlags } from "./random_planner.ts";
 import { forEachBatch, type RandomPlan } from "./random_runs.ts";
 

@@ -2,14 +2,14 @@ import type { CustomCase } from "../../../custom_labs/cases/read_cases.ts";
 import type { Case, Exam } from "../../../exam/exam.ts";
 import type { ProgramTraits } from "../../../exam/verdict/decide_case.ts";
 import { summarizeTally } from "../../../exam/verdict/decide_suite.ts";
+import { CustomLabProgram } from "../../examiner/exam_custom_lab.ts";
+import type { ExaminedCase } from "../../examiner/examine.ts";
 import { examOfFolder } from "../../lab_folder/folder_report.ts";
 import { caseOfFlags, folderInfoOf } from "../../lab_folder/lab_context.ts";
 import { detectNondeterminism } from "../../lab_folder/nondeterminism.ts";
 import { inPhase } from "../../output/terminal/status_line.ts";
 import { collectCase } from "../../program/collect_case.ts";
 import type { UserProgram } from "../../program/user_program.ts";
-import { CustomLabProgram } from "../exam/exam_custom_lab.ts";
-import type { ExaminedCase } from "../exam/examine.ts";
 import { type DrawnFlags, flagText, shrinkFlags } from "./drawn_flags.ts";
 import {
   classifyRun,

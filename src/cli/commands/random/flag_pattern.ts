@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { OpenQuoteError, splitWords } from "../../../base/text/split_words.ts";
+import { PATTERN_FILE } from "../../../custom_labs/lab_files.ts";
 import { UsageError } from "../../arguments/usage.ts";
 import { readTextFile } from "../../system/files.ts";
 import { respellRanges } from "./number_notations.ts";
@@ -27,9 +28,6 @@ export type FlagPattern = readonly FlagGroup[];
 
 /** The longest string that a pattern may ask for, so that it fits on a command line. */
 const MAX_TEXT_LENGTH = 10_000;
-
-/** A lab's default pattern, used if no flags follow `--`. */
-export const PATTERN_FILE = "random.txt";
 
 /** Parses the pattern in `words`, or else in the lab's random.txt. */
 export function readPatternOf(folder: string, words: readonly string[]): FlagPattern {

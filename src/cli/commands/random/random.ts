@@ -1,11 +1,12 @@
 import { LIMITS } from "../../../base/limits.ts";
+import { remarkBlocks } from "../../../exam/answer/advice/advice.ts";
+import { formatCaseCommand, totalsLine } from "../../../exam/answer/case_summary.ts";
+import { isBad } from "../../../exam/case_facts.ts";
 import type { Exam } from "../../../exam/exam.ts";
-import { buildExam } from "../../../exam/exam_of.ts";
-import { remarkBlocks } from "../../../exam/text/advice.ts";
 import { caveatLines, failureLines, renderExamText } from "../../../exam/text/exam_text.ts";
-import { formatCaseCommand, isBad, totalsLine } from "../../../exam/text/summary.ts";
 import type { SuiteTally } from "../../../exam/verdict/decide_suite.ts";
 import { knownCapabilities, summarizeTally } from "../../../exam/verdict/decide_suite.ts";
+import { buildExam } from "../../../exam/verdict/exam_of.ts";
 import { listExamFailures } from "../../../exam/verdict/exam_status.ts";
 import { Draws } from "../../../labs/kernel/draws.ts";
 import { renderBlocks } from "../../../report/text_parts/block.ts";
@@ -21,6 +22,12 @@ import {
   seedOf,
 } from "../../arguments/options.ts";
 import { exitCodeOf } from "../../arguments/usage.ts";
+import { examineAll, planProgram, resultsForProgram } from "../../examiner/examine.ts";
+import { interruptionFields } from "../../examiner/planned_runs.ts";
+import { shrinkAndConclude } from "../../examiner/simulated/conclude_shrunk.ts";
+import { buildExamConfig, examinerOf } from "../../examiner/simulated/examine_scenario.ts";
+import { requireFailoverFlag, requireFailoverPlan } from "../../examiner/simulated/failovers.ts";
+import { createShrinker, shrinkFailure } from "../../examiner/simulated/shrink.ts";
 import { findLabFolder } from "../../lab_folder/lab_option.ts";
 import { checkerOf } from "../../oracles/oracles.ts";
 import { findArtifact } from "../../output/artifact.ts";
@@ -31,12 +38,6 @@ import { createFirstFailureLogger } from "../../output/progress.ts";
 import { programOf } from "../../program/program_command.ts";
 import { invocationFields, settingsOf } from "../../program/program_settings.ts";
 import { interruptible } from "../../system/interruption.ts";
-import { examineAll, planProgram, resultsForProgram } from "../exam/examine.ts";
-import { buildExamConfig, examinerOf } from "../exam/examine_scenario.ts";
-import { interruptionFields } from "../exam/planned_runs.ts";
-import { createShrinker, shrinkFailure } from "../exam/shrink.ts";
-import { shrinkAndConclude } from "./conclude_shrunk.ts";
-import { requireFailoverFlag, requireFailoverPlan } from "./failovers.ts";
 import { notesOnUndrawnFlags, randomPlanner } from "./random_planner.ts";
 
 export const hasProgress = true;

@@ -16,6 +16,8 @@ import {
   seedOf,
 } from "../../arguments/options.ts";
 import { EXIT, exitCodeOf, type Invocation, UsageError } from "../../arguments/usage.ts";
+import { interruptionFields } from "../../examiner/planned_runs.ts";
+import { parsePrograms } from "../../examiner/program_names.ts";
 import type { CustomLabContext } from "../../lab_folder/lab_context.ts";
 import { createLabContext, DUMP_OPTIONS } from "../../lab_folder/lab_context.ts";
 import { endOfOptions } from "../../lab_folder/lab_option.ts";
@@ -25,8 +27,6 @@ import { clearOutputs } from "../../output/files/clear_reports.ts";
 import { checkOutputs } from "../../output/output.ts";
 import { UserProgram } from "../../program/user_program.ts";
 import type { Interruption } from "../../system/interruption.ts";
-import { interruptionFields } from "../exam/planned_runs.ts";
-import { parsePrograms } from "../exam/program_names.ts";
 import { drawFlags, flagText } from "./drawn_flags.ts";
 import { examOfRuns } from "./exam_of_runs.ts";
 import { type FlagPattern, readPatternOf } from "./flag_pattern.ts";

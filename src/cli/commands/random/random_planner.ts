@@ -9,8 +9,8 @@ import { planProbes, takesParameters } from "../../../exam/plan/plan_suite.ts";
 import type { Draws } from "../../../labs/kernel/draws.ts";
 import type { Lab } from "../../../labs/lab.ts";
 import type { FailoverPlan } from "../../../labs/parts/failover_plan.ts";
-import { failoverCases, randomCases, type SuiteCase } from "../exam/cases.ts";
-import { type Planner, withEveryOutput } from "../exam/planned_runs.ts";
+import { failoverCases, randomCases, type SuiteCase } from "../../examiner/cases.ts";
+import { type Planner, withEveryOutput } from "../../examiner/planned_runs.ts";
 
 /**
  * Creates a planner that draws `count` scenarios: those of `failovers`, or else ordinary ones that

@@ -14,6 +14,7 @@ import { createTally, decideSuite } from "../../../exam/verdict/decide_suite.ts"
 import { rejectsFlags } from "../../../exam/verdict/rejected_flags.ts";
 import type { Draws } from "../../../labs/kernel/draws.ts";
 import { UsageError } from "../../arguments/usage.ts";
+import { collectAndCompare } from "../../examiner/exam_custom_lab.ts";
 import { expectationFrom } from "../../lab_folder/expectation.ts";
 import { describeReferenceFailure, type ExpectedOutput } from "../../lab_folder/expected_dumps.ts";
 import type { CustomLabContext } from "../../lab_folder/lab_context.ts";
@@ -22,7 +23,6 @@ import { countProgress, createFirstFailureLogger } from "../../output/progress.t
 import { collectCase } from "../../program/collect_case.ts";
 import type { UserProgram } from "../../program/user_program.ts";
 import { inParallel } from "../../system/in_parallel.ts";
-import { collectAndCompare } from "../exam/exam_custom_lab.ts";
 import { type DrawnFlags, drawFlags, flagText } from "./drawn_flags.ts";
 import type { FlagPattern } from "./flag_pattern.ts";
 

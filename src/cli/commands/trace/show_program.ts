@@ -1,4 +1,4 @@
-import { stderrLines } from "../../../exam/text/summary.ts";
+import { stderrLines } from "../../../exam/text/case_lines.ts";
 import { TraceTable, traceLineAsJson } from "../../../report/runs/trace_text.ts";
 import { labelled } from "../../../report/text_parts/labelled.ts";
 import { withDumpSaved } from "../../../report/text_parts/runnable_command.ts";

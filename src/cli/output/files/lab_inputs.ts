@@ -10,9 +10,9 @@ import {
   LAYOUT_FILE,
   LabFileError,
   type LabFiles,
+  PATTERN_FILE,
   readLabText,
 } from "../../../custom_labs/lab_files.ts";
-import { PATTERN_FILE } from "../../commands/random/flag_pattern.ts";
 import { isFolder } from "../../system/files.ts";
 
 /** The names that `record` and `export` give to files in `golden/`, except a dump's `.txt` file. */

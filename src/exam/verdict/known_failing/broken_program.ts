@@ -1,7 +1,7 @@
 import { EMPTY_SHA256 } from "../../../base/hash_text.ts";
 import { errorSummary } from "../../../base/text/error_output.ts";
+import { formatName } from "../../case_facts.ts";
 import type { Case } from "../../exam.ts";
-import { formatName } from "../../text/summary.ts";
 import type { ResultRow } from "./ruling.ts";
 
 /**

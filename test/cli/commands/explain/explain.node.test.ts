@@ -3,7 +3,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { explainReportSchema } from "../../../../src/exam/explain/explain_schema.ts";
+import { explainReportSchema } from "../../../../src/exam/explain_schema.ts";
 import { testRows } from "../../../support/deep.ts";
 import { BRIEF, UNTIMED } from "../../efforts.ts";
 import {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { asKind } from "../../../../scripts/exam/program_kinds.ts";
-import { explainReportSchema } from "../../../../src/exam/explain/explain_schema.ts";
+import { explainReportSchema } from "../../../../src/exam/explain_schema.ts";
 import { findLab } from "../../../../src/labs/index.ts";
 import { expectOneRunAndStep } from "../../../exam/answer/one_run_law.ts";
 import { testRows } from "../../../support/deep.ts";

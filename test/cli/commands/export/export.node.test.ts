@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { portTestFiles } from "../../../../scripts/golden/port_tests.ts";
 import { go } from "../../../../src/cli/commands/export/go_test.ts";
 import { runbookHints } from "../../../../src/cli/commands/export/runbook_hints.ts";
-import { ONLY_DUMPS } from "../../../../src/cli/commands/export/test_messages.ts";
+import { ONLY_DUMPS } from "../../../../src/cli/lab_folder/offsets/test_messages.ts";
 import { expected } from "../../../../src/engine/expected.ts";
 import { compare } from "../../../../src/engine/files/compare.ts";
 import { verify } from "../../../../src/engine/verify.ts";

@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { TEST_PROJECTS, type TestProject } from "../../../../scripts/exam/test_projects.ts";
-import { HINTS } from "../../../../src/cli/commands/export/test_messages.ts";
+import { HINTS } from "../../../../src/cli/lab_folder/offsets/test_messages.ts";
 import { runbook } from "../../../../src/labs/zab/runbook.ts";
 import { BEYOND_COURSE } from "../../../../src/report/course/course_messages.ts";
 import {

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { buildBroken } from "../../../../scripts/exam/broken_ports.ts";
 import { PORTS } from "../../../../scripts/exam/ports.ts";
-import { shrinkFirstFailures } from "../../../../src/cli/commands/exam/shrunk_failures.ts";
+import { shrinkFirstFailures } from "../../../../src/cli/examiner/simulated/shrunk_failures.ts";
 import { chooseAnswer } from "../../../../src/exam/answer/choose_answer.ts";
 import { chooseLead } from "../../../../src/exam/answer/leads.ts";
 import { mergeAnswers } from "../../../../src/exam/answer/merged_answer.ts";
@@ -15,9 +15,9 @@ import { simulate } from "../../../../src/labs/expected.ts";
 import { findLab } from "../../../../src/labs/index.ts";
 import { plainCause } from "../../../../src/report/report_summary.ts";
 import { BRIEF } from "../../efforts.ts";
+import { crossing, reported } from "../../examiner/cross/support.ts";
 import { servePrograms } from "../../served_programs.ts";
 import { mutantProgram, runCli, script, temporaryFolder } from "../../support.ts";
-import { crossing, reported } from "../exam/cross/support.ts";
 
 /** Tests that `assay random` explains one shrunk failure. */
 
