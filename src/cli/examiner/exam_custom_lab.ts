@@ -1,3 +1,4 @@
+import { LruCache } from "../../base/lru_cache.ts";
 import { withOnlyOutput } from "../../custom_labs/cases/case_output.ts";
 import { adviseOnGuessedFlags } from "../../custom_labs/cases/guessed_flags.ts";
 import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
@@ -112,30 +113,22 @@ export async function prepareCustomExam(
       if (isAll && !isServedLab(folder)) warnOfOrphanDumps("exam", folder, lab);
       // All programs share each expected dump, so it is read or generated only once.
       const isFetched = isServedLab(folder) && expectedDumps.reference === null;
-      const expectedOf = cacheRecent(parseJobs(commandLine), (customCase) =>
-        isFetched
-          ? servedExpectation(expectedDumps, lab, customCase)
-          : readExpectation(expectedDumps, customCase),
-      );
+      // The latest few cases are enough, because tasks are ordered by case. Each counts as a byte.
+      const recent = new LruCache<Promise<Expectation>, CustomCase>(parseJobs(commandLine));
+      const expectedOf = (customCase: CustomCase) => {
+        const expected =
+          recent.peek(customCase) ??
+          (isFetched
+            ? servedExpectation(expectedDumps, lab, customCase)
+            : readExpectation(expectedDumps, customCase));
+        recent.use(customCase, expected, 1);
+        return expected;
+      };
       return programs.map(
         ({ command, stream }) =>
           new CustomLabProgram(context, createProgram(command, stream), expectedOf, showsPass),
       );
     },
-  };
-}
-
-/** Memoises `make` for the latest few cases. That is enough, because tasks are ordered by case. */
-function cacheRecent<T>(
-  cases: number,
-  make: (customCase: CustomCase) => Promise<T>,
-): (customCase: CustomCase) => Promise<T> {
-  const cached = new Map<CustomCase, Promise<T>>();
-  return (customCase) => {
-    const made = cached.get(customCase) ?? make(customCase);
-    cached.set(customCase, made);
-    for (const oldest of cached.keys()) if (cached.size > cases) cached.delete(oldest);
-    return made;
   };
 }
 

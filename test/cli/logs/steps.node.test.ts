@@ -116,6 +116,9 @@ async function collectDigestsLog(mistake: string, digests, stride = 1) {
   return buildLog(mistake, request, renderDigestsReport(A, report, true));
 }
 
+/** No one cause reproduces every line, but the first bug does until the next takes effect. */
+const TWO_BUGS = ["delay-by-tick", "counter-from-zero"];
+
 test("the oracle's reports on digests match oracle_digests.txt", async () => {
   const fromOne = (await listDigests([])).map(({ step, sha256 }) => ({ step: step + 1, sha256 }));
   await expectPinned("oracle_digests", [
@@ -125,5 +128,6 @@ test("the oracle's reports on digests match oracle_digests.txt", async () => {
       await listDigests(["counter-from-zero"], 50),
       50,
     ),
+    await collectDigestsLog(zabs.describe(TWO_BUGS), await listDigests(TWO_BUGS)),
   ]);
 });
