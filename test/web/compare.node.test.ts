@@ -137,9 +137,11 @@ describe("two files", () => {
     await expect.poll(() => textOf(page.locator(".tree"))).toContain("trees[2]");
     await dropFile(page, "b.bin", RIGHT);
     await said(page, "MATCH b.bin: all 11 bytes agree");
-    // Given two unrelated layouts, the web UI doesn't silently pick one.
+    // Another layout replaces the first, and keeps the one that it imports.
     await dropFile(page, "road.ksy", bytes(LAYOUT.replace("id: orchard", "id: road")));
-    await page.getByText("road.ksy isn't imported; expected one layout and").waitFor();
+    await page.getByText("Replaced orchard.ksy.").waitFor();
+    await page.getByRole("button", { name: "Edit tree.ksy" }).waitFor();
+    await said(page, "MATCH b.bin: all 11 bytes agree");
   });
 
   test("get field names from the layout editor as the user types", {
@@ -366,7 +368,7 @@ enums: { mode: { 1: steady, 2: blinking } }`;
     });
     const difference = "new/2.bin, byte 7 (0x07) is 0xfb, expected 0xfa";
     await page
-      .getByRole("heading", { name: "MISMATCH right and new: 3 pairs, 2 differ" })
+      .getByRole("heading", { name: "MISMATCH right and new: 3 files, 2 differ" })
       .waitFor();
     await expect
       .poll(() => page.locator(".overall td").allInnerTexts())
@@ -387,7 +389,7 @@ enums: { mode: { 1: steady, 2: blinking } }`;
     const other = await open(new URL(page.url()).hash);
     await said(other, "These two files agree, but the comparison as a whole didn't.");
     for (const shown of [report, await textOf(other.locator("main"))]) {
-      expect(shown).toContain("right and new: 3 pairs, 2 differ");
+      expect(shown).toContain("right and new: 3 files, 2 differ");
       expect(shown).not.toMatch(/\bMATCH\b/);
     }
     expect(await violations(other)).toEqual([]);
@@ -399,7 +401,7 @@ enums: { mode: { 1: steady, 2: blinking } }`;
     const page = await openCompare();
     const paths = ["right/a_passed", "right/b_passed", "new/a_failed", "new/b_failed"];
     await dropFiles(page, Object.fromEntries(paths.map((path) => [path, RIGHT])));
-    const headline = "right and new: 2 pairs, all agree, but their pairing is a guess";
+    const headline = "right and new: 2 files, all agree, but their pairing is a guess";
     await page.getByRole("button", { name: "Save report" }).waitFor();
     for (const shown of [page, await open(new URL(page.url()).hash)]) {
       await shown.getByText(headline).first().waitFor();
