@@ -105,7 +105,7 @@ export async function openCustomLab(
     ? withOwnHashes(cases(manifest?.cases), labCases.cases, manifest)
     : labCases;
   const { leftOut, unusedEntries, commentRows, missingInputs } = selected;
-  const printsHash = declared?.printsHash === true;
+  const printsHash = declared?.prints === "hash";
   const declaredLayout = await loadLayout(files, layout);
   const loaded = printsHash ? null : declaredLayout;
   const schema = proto && (await (await import("./load_proto.ts")).loadProto(files, proto));
@@ -117,9 +117,9 @@ export async function openCustomLab(
     ...ignoredByCases(selected.cases, options),
   ];
   const wanted =
-    declared ?? (labCases.cases.some(({ sha256 }) => sha256) ? { mayPrintHash: true } : {});
+    declared ?? (labCases.cases.some(({ sha256 }) => sha256) ? { prints: "either" } : {});
   // If any field is ignored, require the dump: fields can't be excluded from a hash.
-  const output = wanted.mayPrintHash && ignored.length > 0 ? {} : wanted;
+  const output = wanted.prints === "either" && ignored.length > 0 ? {} : wanted;
   const outputOf = await readExecutionRules(manifest, output, labCases.cases, (name) =>
     files.read(goldenFile(name)),
   );
@@ -409,8 +409,8 @@ export async function readGoldenDump(lab: CustomLab, testCase: CustomCase): Prom
     return refuse(`recorded with different flags (${JSON.stringify(before)}); run assay record`);
   }
   if (
-    testCase.printsHash ||
-    (known.size_bytes === null && (testCase.sha256 || testCase.mayPrintHash))
+    testCase.prints === "hash" ||
+    (known.size_bytes === null && (testCase.sha256 || testCase.prints === "either"))
   ) {
     const { sha256 } = known;
     return { dump: new TextEncoder().encode(sha256), sha256, provenance: "recorded", isHash: true };

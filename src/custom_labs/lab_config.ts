@@ -156,13 +156,13 @@ function readOutput(entries: Entries): OutputTraits | undefined {
   if (node === undefined) return undefined;
   const output = readYamlString(node, "output");
   if (output === "dump") return {};
-  if (output === "stdout") return { printsDump: true };
-  if (output === "either") return { mayPrintHash: true, mayNeedDump: true };
+  if (output === "stdout") return { prints: "dump" };
+  if (output === "either") return { prints: "either", mayNeedDump: true };
   if (output !== "hash")
     refuse(node, `output is ${JSON.stringify(output)}; expected dump, stdout, hash or either`);
   const other = [...entries.keys()].find((key) => !["assay", "output", "layout"].includes(key));
   return other === undefined
-    ? { printsHash: true }
+    ? { prints: "hash" }
     : refuse(node, `output is hash, but ${other} needs dumps`);
 }
 

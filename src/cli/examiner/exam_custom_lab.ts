@@ -1,5 +1,5 @@
 import { LruCache } from "../../base/lru_cache.ts";
-import { withOnlyOutput } from "../../custom_labs/cases/case_output.ts";
+import { mayPrintHash, withOnlyOutput } from "../../custom_labs/cases/case_output.ts";
 import { adviseOnGuessedFlags } from "../../custom_labs/cases/guessed_flags.ts";
 import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
 import { needsRecording } from "../../custom_labs/custom_lab.ts";
@@ -148,7 +148,7 @@ export async function collectAndCompare(
   const wantsDigests = hasDigests && !isCovered;
   // If any field is ignored, ask for the dump: fields can't be excluded from a hash.
   const asked =
-    customCase.mayPrintHash && !ignoresNothing(context.settings)
+    customCase.prints === "either" && !ignoresNothing(context.settings)
       ? withOnlyOutput("dump", customCase)
       : customCase;
   const { outputs, seconds, ...actual } = await collectCase(program, asked, {
@@ -255,8 +255,7 @@ export class CustomLabProgram implements ConcludingExaminer<FolderCase> {
   async run(testCase: FolderCase): Promise<CaseRun> {
     const { customCase } = testCase;
     // A log may refer to the report on a correct dump if there are also digests or only a hash.
-    const isPlain =
-      customCase.input !== undefined && !customCase.printsHash && !customCase.mayPrintHash;
+    const isPlain = customCase.input !== undefined && !mayPrintHash(customCase);
     const reportsMatches = !isPlain || this.showsPass(testCase);
     const commandFor = (verdict: CaseVerdict) =>
       reportsMatches || verdict.outcome !== "passed"

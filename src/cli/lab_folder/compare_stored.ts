@@ -66,9 +66,8 @@ async function compareWithStored(
 ): Promise<DumpChoice | FailedRecording> {
   const file = goldenFile(testCase.name);
   const known = lab.manifest?.cases.get(testCase.name);
-  const stored = testCase.printsHash
-    ? known && Buffer.from(known.sha256)
-    : await lab.files.read(file);
+  const stored =
+    testCase.prints === "hash" ? known && Buffer.from(known.sha256) : await lab.files.read(file);
   const take = (kind: DumpChoice["kind"], note = "", kept = dump) => ({ kind, note, kept });
   if (known && known.flags !== testCase.flags)
     return take("updated", `its flags were ${known.flags || "none"}`);
@@ -81,7 +80,7 @@ async function compareWithStored(
       `the dump doesn't match the recorded hash. To replace it: ${updateCommand(call, testCase.name)}`,
     );
   }
-  if (testCase.printsHash) {
+  if (testCase.prints === "hash") {
     if (areEqual(stored, dump)) return take("unchanged");
     return mayChange(testCase) ? take("updated") : take("changed", "", stored);
   }

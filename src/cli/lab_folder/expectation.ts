@@ -79,7 +79,7 @@ export async function servedExpectation(
   const digests = once(() => orNoExpectation(source.digestsOf(testCase)));
   const { sha256, size_bytes, digests_sha256 } = known;
   const listed = { sha256, provenance: "recorded" } as const;
-  const isFile = size_bytes !== null && !testCase.printsHash;
+  const isFile = size_bytes !== null && testCase.prints !== "hash";
   return {
     hash: isFile ? { ...listed, size_bytes } : await dump(),
     // Older manifests don't say whether there are digests.

@@ -94,7 +94,8 @@ export async function createLabContext(
     ...lists,
     lab: undefined,
   });
-  const needsDump = !ignoresNothing(settings) && cases.some((testCase) => testCase.mayPrintHash);
+  const needsDump =
+    !ignoresNothing(settings) && cases.some((testCase) => testCase.prints === "either");
   const without = flagSettings.without.filter((name) => name !== "dump" || !needsDump);
   if (without.length < flagSettings.without.length)
     warn("assay: ignoring --without dump: some fields may differ, so a hash isn't enough");

@@ -1,6 +1,6 @@
 import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { plural } from "../../base/text/plural.ts";
-import { FORMER_RULES } from "../../custom_labs/cases/execution_rules.ts";
+import { withFormerRules } from "../../custom_labs/cases/execution_rules.ts";
 import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
 import { describeCases } from "../../custom_labs/cases/unrecorded_cases.ts";
 import { findInputConversion, needsRecording } from "../../custom_labs/custom_lab.ts";
@@ -163,7 +163,7 @@ async function reproduceByFormerRules(
   // Trust only the original reference or --update: a buggy port must not change the rules.
   const isTrusted = recorder.program.command === manifest?.program || recorder.mayChange(testCase);
   if (!testCase.mayHaveFormerRules || !isTrusted) return null;
-  const run = await recordCase(recorder, { ...testCase, ...FORMER_RULES });
+  const run = await recordCase(recorder, withFormerRules(testCase));
   const entry = "change" in run.recording ? run.recording.change?.entry : undefined;
   const known = manifest?.cases.get(testCase.name);
   return entry !== undefined && entry.sha256 === known?.sha256 ? run : null;

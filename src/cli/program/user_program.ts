@@ -98,7 +98,7 @@ export class UserProgram {
     const execution = await (hasInput(testCase) && after === null && this.streams
       ? this.streams.run(testCase, runAlone)
       : runAlone());
-    if (execution.kind === "output" && testCase.printsHash && after === null) {
+    if (execution.kind === "output" && testCase.prints === "hash" && after === null) {
       const read = await readPrintedHash(null, execution.stdout);
       return read.kind === "hash"
         ? execution

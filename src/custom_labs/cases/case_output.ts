@@ -5,19 +5,16 @@ import { dumpToFileCommand } from "../../labs/parts/dump_command.ts";
 
 /** Rules that all runners follow to get a program's final state. */
 
-/** At most one of the first three fields is set. With none, the program is passed `--dump`. */
 export interface OutputTraits {
   /**
-   * The program prints only the hash of its final dump. Those 64 digits then stand in for the dump.
+   * What the program prints. If this is unset, the program is passed `--dump`.
+   *
+   * - `hash`: only the hash of its final dump. Those 64 digits then stand in for the dump.
+   * - `dump`: its dump, without being asked.
+   * - `either`: a hash, or its dump with `--dump`, or both. A table of hashes doesn't say which.
    */
-  readonly printsHash?: boolean;
-  /** The program writes its dump without being asked. */
-  readonly printsDump?: boolean;
-  /**
-   * The program may print a hash, support `--dump`, or both. A table of hashes doesn't say which.
-   */
-  readonly mayPrintHash?: boolean;
-  /** With `mayPrintHash`: a program that never prints a hash may crash without `--dump`. */
+  readonly prints?: "hash" | "dump" | "either" | undefined;
+  /** With `either`: a program that never prints a hash may crash without `--dump`. */
   readonly mayNeedDump?: boolean;
   /**
    * The case uses the 0.8 rules, so `{dump}` in its flags is plain text. See execution_rules.ts.
@@ -45,21 +42,23 @@ export function namesDumpPath({ flags, hasFormerRules }: CaseCall): boolean {
 
 /** Whether the program writes its final state to the `{dump}` file instead of stdout. */
 export function writesFile(command: string, testCase: CaseCall): boolean {
-  return command.includes(DUMP_PLACEHOLDER) || (!testCase.printsHash && namesDumpPath(testCase));
-}
-
-export function needsDumpFlag(command: string, testCase: CaseCall): boolean {
-  return !(
-    testCase.input ||
-    testCase.printsHash ||
-    testCase.printsDump ||
-    writesFile(command, testCase)
+  return (
+    command.includes(DUMP_PLACEHOLDER) || (testCase.prints !== "hash" && namesDumpPath(testCase))
   );
 }
 
+export function needsDumpFlag(command: string, testCase: CaseCall): boolean {
+  const { input, prints = "either" } = testCase;
+  return prints === "either" && !input && !writesFile(command, testCase);
+}
+
+export function mayPrintHash({ prints }: OutputTraits): boolean {
+  return prints === "hash" || prints === "either";
+}
+
 export function requiredOutput(command: string, testCase: CaseCall): "hash" | "dump" | "either" {
-  if (testCase.printsHash) return "hash";
-  return testCase.mayPrintHash && needsDumpFlag(command, testCase) ? "either" : "dump";
+  if (testCase.prints === "hash") return "hash";
+  return testCase.prints === "either" && needsDumpFlag(command, testCase) ? "either" : "dump";
 }
 
 /** Returns a copy of the case that asks the program for only this output. */
@@ -67,7 +66,8 @@ export function withOnlyOutput<Case extends OutputTraits>(
   output: "hash" | "dump",
   testCase: Case,
 ): Case {
-  return { ...testCase, printsHash: output === "hash", mayPrintHash: false };
+  if (output === "hash") return { ...testCase, prints: "hash" };
+  return mayPrintHash(testCase) ? { ...testCase, prints: undefined } : testCase;
 }
 
 /** 64 hex digits and CRLF. */
@@ -75,8 +75,7 @@ export const HASH_LINE_BYTES = 66;
 
 /** Extracts the hash that a program printed instead of its dump; null if the output is a dump. */
 export function printedHashOf(testCase: OutputTraits, output: Uint8Array): string | null {
-  if (!(testCase.printsHash || testCase.mayPrintHash) || output.length > HASH_LINE_BYTES)
-    return null;
+  if (!mayPrintHash(testCase) || output.length > HASH_LINE_BYTES) return null;
   return /^([0-9a-f]{64})\s*$/.exec(latin1Text(output).toLowerCase())?.[1] ?? null;
 }
 

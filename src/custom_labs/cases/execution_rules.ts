@@ -9,6 +9,7 @@ import {
   HASH_LINE_BYTES,
   type OutputTraits,
   printedHashOf,
+  withOnlyOutput,
 } from "./case_output.ts";
 import type { CustomCase } from "./read_cases.ts";
 
@@ -18,11 +19,10 @@ import type { CustomCase } from "./read_cases.ts";
  * 0.9.0 don't state their rules, so these are inferred from the recordings where possible.
  */
 
-export const FORMER_RULES: OutputTraits = {
-  hasFormerRules: true,
-  mayHaveFormerRules: false,
-  mayPrintHash: false,
-};
+export function withFormerRules<Case extends OutputTraits>(testCase: Case): Case {
+  const asked = testCase.prints === "either" ? withOnlyOutput("dump", testCase) : testCase;
+  return { ...asked, hasFormerRules: true, mayHaveFormerRules: false };
+}
 
 function hasPlaceholder({ flags }: { readonly flags: string }): boolean {
   return flags.includes(DUMP_PLACEHOLDER);
@@ -39,7 +39,9 @@ export async function readExecutionRules(
   readDump: (name: string) => Promise<Uint8Array | null>,
 ): Promise<(flags: string) => OutputTraits> {
   const rulesDiffer = (testCase: { readonly flags: string }) =>
-    hasPlaceholder(testCase) ? !output.printsDump : output.mayPrintHash && !output.mayNeedDump;
+    hasPlaceholder(testCase)
+      ? output.prints !== "dump"
+      : output.prints === "either" && !output.mayNeedDump;
   const entries = [...(manifest?.cases ?? [])].filter(([, recording]) => rulesDiffer(recording));
   const byFlags = new Map<string, ExecutionRules | undefined>();
   const byKind = new Map<boolean, ExecutionRules | undefined>();
@@ -57,7 +59,7 @@ export async function readExecutionRules(
     const key = byFlags.size === 0 ? flags : canonicalFlags(flags);
     const rules = byFlags.has(key) ? byFlags.get(key) : byKind.get(hasPlaceholder({ flags }));
     if (rules === undefined) return { ...output, mayHaveFormerRules: true };
-    return rules === "0.8" ? { ...output, ...FORMER_RULES } : output;
+    return rules === "0.8" ? withFormerRules(output) : output;
   };
 }
 
@@ -86,7 +88,7 @@ async function showsFormerRules(
     recording.size_bytes !== null && recording.size_bytes <= maxBytes ? await readDump(name) : null;
   if (dump === null) return false;
   if (hasPlaceholder(recording)) return latin1Text(dump).includes(DUMP_PLACEHOLDER);
-  return listed !== undefined && printedHashOf({ mayPrintHash: true }, dump) !== null;
+  return listed !== undefined && printedHashOf({ prints: "either" }, dump) !== null;
 }
 
 /** Whether the table's hash contradicts a recording that may be from 0.8.0, which ignored it. */

@@ -66,7 +66,7 @@ export async function checkCustomOutput(
   settings: CompareSettings = { ignoredPaths: [], spans: [] },
 ): Promise<Report> {
   const printed =
-    expected.isHash && testCase.printsHash
+    expected.isHash && testCase.prints === "hash"
       ? hashInFile(dump)
       : expected.after == null
         ? printedHashOf(testCase, dump)

@@ -200,9 +200,10 @@ class CaseReader {
    * A fast path for a case that needs only its hash. Returns that output if it is correct,
    * otherwise null.
    */
-  private lookUpHash({ name, index, printsHash }: SuiteCase): Output | null {
+  private lookUpHash({ name, index, prints }: SuiteCase): Output | null {
     const { posted, isBrief } = this.context;
-    const expected = printsHash && isBrief && posted.isJob ? this.known.get(name) : undefined;
+    const expected =
+      prints === "hash" && isBrief && posted.isJob ? this.known.get(name) : undefined;
     return expected === undefined ? null : expectedHashIn(posted, index, expected.sha256);
   }
 
@@ -230,7 +231,7 @@ class CaseReader {
    */
   stateRequest(testCase: SuiteCase, output?: OutputName | null): ExecutionRequest {
     const request =
-      output === "hash" || this.asPosted(testCase).printsHash
+      output === "hash" || this.asPosted(testCase).prints === "hash"
         ? requestFor(testCase, "hash", "")
         : dumpRequest(this.context.posted, withOnlyOutput("dump", testCase));
     return { ...request, isPerturbed: true };
@@ -238,7 +239,7 @@ class CaseReader {
 
   /** Whether the lab has the expected bytes, and not just their hash. */
   hasDump(testCase: SuiteCase): boolean {
-    return !testCase.printsHash && this.known.get(testCase.name)?.size_bytes !== null;
+    return testCase.prints !== "hash" && this.known.get(testCase.name)?.size_bytes !== null;
   }
 
   /**
@@ -246,7 +247,8 @@ class CaseReader {
    * dump.
    */
   private asPosted(testCase: SuiteCase): SuiteCase {
-    const isDump = testCase.printsHash && this.context.posted.has(requestFor(testCase, "dump"));
+    const isDump =
+      testCase.prints === "hash" && this.context.posted.has(requestFor(testCase, "dump"));
     return isDump ? withOnlyOutput("dump", testCase) : testCase;
   }
 
@@ -313,7 +315,7 @@ class CaseReader {
     const expected = this.known.get(testCase.name);
     if (dump?.kind !== "given" || expected === undefined) return dump;
     let isExpected = dump.sha256 === expected.sha256;
-    if (!isExpected && this.lab.ignored.length > 0 && !testCase.printsHash) {
+    if (!isExpected && this.lab.ignored.length > 0 && testCase.prints !== "hash") {
       const compare = async (bytes: Uint8Array) => ({
         ...dump,
         isExpected: (await this.compare(testCase, bytes)).verdict === "match",

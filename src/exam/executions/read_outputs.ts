@@ -156,7 +156,7 @@ export async function readState(
     return { kind: "given", sha256: dump.sha256, isExpected: null };
   }
   if (!mayChoose || execution.kind === "trouble") return readHash(execution, null);
-  const sha256 = isCut(execution) ? null : printedHashOf({ mayPrintHash: true }, execution.stdout);
+  const sha256 = isCut(execution) ? null : printedHashOf({ prints: "either" }, execution.stdout);
   if (sha256 !== null) return { kind: "given", sha256, isExpected: null, text: sha256 };
   const printed = isBinary(execution) ? "binary data" : JSON.stringify(outputHead(execution));
   const message = `the program printed ${printed}; expected a hash of 64 hex digits, or a dump with --dump`;

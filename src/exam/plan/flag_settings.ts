@@ -1,6 +1,6 @@
 import { Problem } from "../../base/errors.ts";
 import { didYouMean } from "../../base/text/near_names.ts";
-import type { OutputTraits } from "../../custom_labs/cases/case_output.ts";
+import { mayPrintHash, type OutputTraits } from "../../custom_labs/cases/case_output.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { type FlagSettings, OUTPUT_FLAGS } from "../executions/capabilities.ts";
 import { OUTPUT_NAMES } from "../executions/outputs.ts";
@@ -48,7 +48,7 @@ function namesInBuiltInLab({ parameters }: Lab): Record<Option, readonly string[
 }
 
 function namesInCustomLab({ cases }: CustomLab): Record<Option, readonly string[]> {
-  const takesHashes = cases.every((testCase) => testCase.printsHash || testCase.mayPrintHash);
+  const takesHashes = cases.every(mayPrintHash);
   return {
     require: OUTPUT_NAMES,
     without: [...(takesHashes ? ["dump"] : []), "dump-after", "digests", "events"],

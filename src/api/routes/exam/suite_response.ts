@@ -75,7 +75,7 @@ export async function suiteResponse(call: SuiteCall): Promise<Response> {
           printsHash:
             lab.simulation !== null ||
             lab.printsHash === true ||
-            lab.customLab?.cases.some((testCase) => testCase.mayPrintHash) === true,
+            lab.customLab?.cases.some((testCase) => testCase.prints === "either") === true,
         });
 
   const isBudgetSmall = hasSmallBudget(runContext);
