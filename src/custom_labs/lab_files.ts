@@ -123,5 +123,5 @@ export function fileOfAsset(asset: string): { readonly id: string; readonly path
   return id === "" ? null : { id, path: parts.join("/") };
 }
 
-/** A lab's default pattern, used if no flags follow `--`. */
+/** The lab's default flag pattern for `assay random`, used if no flags follow `--`. */
 export const PATTERN_FILE = "random.txt";

@@ -113,7 +113,8 @@ export async function prepareCustomExam(
       if (isAll && !isServedLab(folder)) warnOfOrphanDumps("exam", folder, lab);
       // All programs share each expected dump, so it is read or generated only once.
       const isFetched = isServedLab(folder) && expectedDumps.reference === null;
-      // The latest few cases are enough, because tasks are ordered by case. Each counts as a byte.
+      // Keep one case per job, which is enough because tasks are ordered by case. Every entry has
+      // size 1, so the cache's limit is a count.
       const recent = new LruCache<Promise<Expectation>, CustomCase>(parseJobs(commandLine));
       const expectedOf = (customCase: CustomCase) => {
         const expected =

@@ -30,8 +30,8 @@ export async function maskOutputs(
   ];
   const masks = await findSecrets(contents, settings, null);
   const shown = quote(masks);
-  // Comparing is slow, and changes nothing for JSON of the same shape, unless a secret recurs: that
-  // may be the wrong value, which must stay visible.
+  // Comparing is slow, so skip it if both sides are valid JSON with the same number of lines.
+  // Compare anyway if a secret recurs, because that may be the wrong value, which must stay visible.
   const isUnsure =
     countLines(files[0]) !== countLines(files[1]) ||
     masks.some(
