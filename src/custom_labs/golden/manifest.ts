@@ -19,6 +19,8 @@ export interface ManifestCase {
   /** null if the program printed only the hash. */
   readonly size_bytes: number | null;
   readonly sha256: string;
+  /** The hash that this recording replaced, if a program gave it or the course published it. */
+  readonly previous_sha256?: string | undefined;
   /**
    * The hash of the `.digests` file, to detect its loss; null if there is none. Older manifests
    * omit it.
@@ -53,14 +55,16 @@ export function manifestText({ program, layout_sha256, table, cases }: Manifest)
     revision: null,
     layout_sha256,
     table,
-    cases: Object.fromEntries(
-      sorted.map(([name, { flags, input_sha256, size_bytes, sha256, digests_sha256, rules }]) => [
-        name,
-        { flags, input_sha256, size_bytes, sha256, digests_sha256, rules },
-      ]),
-    ),
+    cases: Object.fromEntries(sorted.map(([name, recording]) => [name, knownFieldsOf(recording)])),
   };
   return `${JSON.stringify(document, null, 2)}\n`;
+}
+
+/** Keeps only a recording's known fields, in the order in which they are stored. */
+function knownFieldsOf(recording: ManifestCase): ManifestCase {
+  const { flags, input_sha256, size_bytes, sha256, previous_sha256, digests_sha256, rules } =
+    recording;
+  return { flags, input_sha256, size_bytes, sha256, previous_sha256, digests_sha256, rules };
 }
 
 export function readManifest(text: string): Manifest {
@@ -75,9 +79,7 @@ export function readManifest(text: string): Manifest {
   if (!isObject(cases)) refuse('"cases" is missing; expected an object');
   const isHash = (value: unknown) => typeof value === "string" && /^[0-9a-f]{64}$/.test(value);
   const entries = Object.entries(cases).map(([name, recording]) => {
-    const { flags, input_sha256, size_bytes, sha256, digests_sha256, rules } = isObject(recording)
-      ? recording
-      : {};
+    const { flags, size_bytes, sha256, rules } = isObject(recording) ? recording : {};
     const hasSize = size_bytes === null || Number.isSafeInteger(size_bytes);
     const isWhole = typeof flags === "string" && hasSize && isHash(sha256);
     if (!isWhole) refuse(`case ${name} is malformed; expected flags, size_bytes and sha256`);
@@ -85,10 +87,7 @@ export function readManifest(text: string): Manifest {
       refuse(
         `case ${name} has unknown rules; expected "0.8" or "0.9". Try a newer version of Assay`,
       );
-    return [
-      name,
-      { flags, input_sha256, size_bytes, sha256, digests_sha256, rules } as ManifestCase,
-    ] as const;
+    return [name, knownFieldsOf(recording as ManifestCase)] as const;
   });
   return {
     program: typeof program === "string" ? program : null,

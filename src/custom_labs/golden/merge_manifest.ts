@@ -13,7 +13,12 @@ export function mergeManifest(text: string): Manifest {
   const disputed = [...ours.cases]
     .filter(([name, entry]) => meaningOf(entry) !== meaningOf(theirs.cases.get(name) ?? entry))
     .map(([name]) => name);
-  const cases = new Map([...theirs.cases, ...ours.cases]);
+  const cases = new Map(theirs.cases);
+  for (const [name, entry] of ours.cases) {
+    // If the sides reached a recording from different ones, neither is the previous one.
+    const isAgreed = (cases.get(name) ?? entry).previous_sha256 === entry.previous_sha256;
+    cases.set(name, isAgreed ? entry : { ...entry, previous_sha256: undefined });
+  }
   return { ...ours, table: ours.table ?? theirs.table, cases, disputed };
 }
 
@@ -30,5 +35,5 @@ function readSide(text: string, side: "ours" | "theirs"): Manifest {
 }
 
 function meaningOf(entry: ManifestCase): string {
-  return JSON.stringify({ ...entry, flags: canonicalFlags(entry.flags) });
+  return JSON.stringify({ ...entry, flags: canonicalFlags(entry.flags), previous_sha256: null });
 }

@@ -12,6 +12,11 @@ export function hasCustomLayout({ provenance, files }: LabReport): boolean {
   return (provenance === "recorded" || provenance === "reference") && files?.read_as === "layout";
 }
 
+/** Whether a wrong output is the one that its case's recording replaced. */
+export function isPreviousRecording({ files, actual }: Pick<Report, "files" | "actual">): boolean {
+  return files?.previous_sha256 === actual.sha256;
+}
+
 /** Duplicated from corruption_bugs.ts, to avoid loading the bug catalogue for a report. */
 const SHELL_VARIABLE = "shell-variable";
 

@@ -78,6 +78,12 @@ export const filesSchema = z.strictObject({
     .describe(
       "Corruption in transit that turns the expected dump into exactly the actual one. Custom labs only",
     ),
+  previous_sha256: z
+    .string()
+    .optional()
+    .describe(
+      "The hash that the case's recording replaced. If the wrong output has this hash, `doc` is null and the runbook row's `text` is empty. Custom labs only",
+    ),
   elements: z
     .strictObject({
       total: z.int().describe("The number of elements that differ"),
