@@ -175,7 +175,10 @@ test.each<[string, string, [Files, string][]]>([
     'mkdir -p "$1/a"; echo oak >"$1/a/b"; echo elm >"$1/a.b"; echo ash >"$1/B"',
     [
       [{ "out/a/b": "oak\n", "out/a.b": "elm\n", "out/B": "ash\n" }, "match"],
-      [{ "out/a/b": "fir\n", "out/a.b": "elm\n", "out/B": "ash\n" }, "line 8: fir"],
+      [
+        { "out/a/b": "fir\n", "out/a.b": "elm\n", "out/B": "ash\n" },
+        '[name="a/b"].content.line[1]: fir',
+      ],
       [{ "out/": "" }, NO_VERDICT],
     ],
   ],

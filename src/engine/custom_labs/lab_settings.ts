@@ -2,15 +2,18 @@ import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { splitAs } from "../../base/pasted/encodings.ts";
 import type { RunContext } from "../../base/run_context.ts";
+import { finished } from "../../base/work.ts";
 import { type CustomLab, readGoldenDump } from "../../custom_labs/custom_lab.ts";
 import { CONFIG_FILE, LabFileError } from "../../custom_labs/lab_files.ts";
 import type { CompareOptions } from "../../files/diff/compare_options.ts";
-import type { CompareSettings } from "../../files/diff/files_findings.ts";
+import type { CompareSettings, PairedFile } from "../../files/diff/files_findings.ts";
 import { type AbsentName, FORMS, withHint } from "../../files/diff/format_diff.ts";
 import { ignoredNames } from "../../files/formats/kaitai/naming/ignored_fields.ts";
 import { absentMembers, parseCompareSettings } from "../files/field_selection.ts";
+import { buildFileSelector } from "../files/file_selection.ts";
 import { OptionError } from "../files/option_error.ts";
 import { withProto } from "../files/with_proto.ts";
+import { pairFolderFiles } from "./compare_folder_dumps.ts";
 
 /**
  * Builds the comparison settings from a custom lab's options. Throws a LabFileError if they are
@@ -81,7 +84,8 @@ function mergeOptions(labOptions: CompareOptions, userOptions: CompareOptions): 
  * dump. Such a typo would hide differences.
  */
 export async function checkLabOptions(lab: CustomLab): Promise<void> {
-  const { only = [] } = await labSettings(lab);
+  const settings = await labSettings(lab);
+  const { only = [] } = settings;
   if (lab.layout !== null || only.length < 2) return;
   let absent: readonly AbsentName[] = only.map((name) => ({ name }));
   for (const testCase of lab.cases.filter(({ isRejected }) => !isRejected)) {
@@ -91,10 +95,11 @@ export async function checkLabOptions(lab: CustomLab): Promise<void> {
       throw error;
     });
     if (golden === null) return;
-    absent = await absentMembers(
-      absent.map(({ name }) => name),
-      [{ bytes: golden.dump, name: testCase.expected?.path ?? "" }],
-    );
+    const names = absent.map(({ name }) => name);
+    const files = finished(pairFolderFiles([golden.dump, golden.dump], settings));
+    absent = await (files === null
+      ? absentMembers(names, [{ bytes: golden.dump, name: testCase.expected?.path ?? "" }])
+      : findAbsentInFolder(names, files));
     if (absent.length === 0) return;
   }
   // If no name was found, assume that the dumps have a format whose names can't be checked here.
@@ -102,6 +107,23 @@ export async function checkLabOptions(lab: CustomLab): Promise<void> {
   const { name, hint } = absent[0] as AbsentName;
   const issue = `"only" lists ${JSON.stringify(name)}, which no expected dump has`;
   throw new LabFileError(`${CONFIG_FILE}: ${withHint(issue, hint)}`);
+}
+
+/** Finds the `only` names that select neither a file in a folder, nor a value in one. */
+async function findAbsentInFolder(names: readonly string[], files: readonly PairedFile[]) {
+  const paths = files.map(({ path }) => path);
+  const isPresent = async (name: string) => {
+    const select = buildFileSelector({ only: [name] }, paths);
+    for (const { path, sides } of files) {
+      const inner = select([path])?.only;
+      const file = { bytes: sides[0] as Uint8Array, name: path };
+      if (inner && (await absentMembers(inner, [file])).length === 0) return true;
+    }
+    return false;
+  };
+  const absent: AbsentName[] = [];
+  for (const name of names) if (!(await isPresent(name))) absent.push({ name });
+  return absent;
 }
 
 /** Digests can only be compared if nothing is ignored, because they cover ignored fields too. */

@@ -1,10 +1,11 @@
 import { areEqual } from "../../base/bytes.ts";
-import type { CompareSettings } from "../../files/diff/files_findings.ts";
+import type { CompareSettings, FilesFindings } from "../../files/diff/files_findings.ts";
 import { haveSameValues } from "../../files/diff/layout/read_and_compare.ts";
 import { IGNORE_LEFTOVER_KEY } from "../../files/formats/kaitai/layout/field_type.ts";
 import type { LayoutFile } from "../../files/formats/kaitai/layout/read_layout.ts";
 import { describePlace } from "../../report/files/difference_messages.ts";
 import { orderDocument } from "../../report/files/order_messages.ts";
+import { visible } from "../../report/text_parts/visible.ts";
 import { compareLabDumps } from "../custom_labs/check_custom.ts";
 
 const LISTED_NAMES = 8;
@@ -34,8 +35,20 @@ export async function changedBetween(
   if (agree(layout, dump, again)) return null;
   const findings = await compareLabDumps([dump, again], layout, settings);
   if (findings.comparison.verdict === "match") return null;
-  if (layout === null && !findings.binary && dump.length !== again.length) {
-    const what = `the dump's size (${dump.length} and ${again.length} bytes)`;
+  const { folder } = findings;
+  if (folder === undefined) return describeVariation(findings);
+  const { path, sides } = folder.wrong;
+  if (sides.includes(undefined)) return { what: `the presence of ${visible(path)}`, kind: "json" };
+  const { what, kind } = describeVariation(findings);
+  // A layout doesn't suit a folder, so advise `ignore`, as for JSON.
+  return { what: `${what} in ${visible(path)}`, kind: kind === "order" ? kind : "json" };
+}
+
+function describeVariation(findings: FilesFindings): RunVariation {
+  const { layout, expected, actual, folder } = findings;
+  const isUnnamed = layout === null && !findings.binary && folder === undefined;
+  if (isUnnamed && expected.bytes.length !== actual.bytes.length) {
+    const what = `the dump's size (${expected.bytes.length} and ${actual.bytes.length} bytes)`;
     return { what, kind: "fields" };
   }
   const order = orderDocument(findings);

@@ -24,9 +24,14 @@ export async function stateDifference(
   actual: Uint8Array,
 ): Promise<StateDifference | null> {
   if (areEqual(expected, actual)) return null;
-  const { comparison, text } = await compareLabDumps([expected, actual], lab.layout, settings);
+  const { comparison, text, folder } = await compareLabDumps(
+    [expected, actual],
+    lab.layout,
+    settings,
+  );
   if (comparison.verdict === "match") return null;
-  if (text === null) return { kind: "values", only: [], line: null };
+  // In a folder, other files may have wrong values, and lines aren't those of the dump.
+  if (text === null || folder !== undefined) return { kind: "values", only: [], line: null };
   const difference = classifyTextDiff(text);
   // Drop the paths if `only` can't select one of them, such as the root value.
   const absent = await absentMembers(difference.only, [{ bytes: expected }, { bytes: actual }]);

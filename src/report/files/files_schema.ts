@@ -5,6 +5,10 @@ import { LIMITS } from "../../base/limits.ts";
 export const filesSchema = z.strictObject({
   expected: z.string(),
   actual: z.string(),
+  file: z
+    .string()
+    .optional()
+    .describe("If the dumps are folders, the first file that differs. Offsets refer to that file"),
   read_as: z
     .enum(["layout", "text", "bytes"])
     .describe("Whether locations are given as layout fields, text positions or bytes"),
