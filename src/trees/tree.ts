@@ -49,6 +49,8 @@ export interface Tree {
   parts(node: number): ArrayLike<number>;
   /** The name of a record's member. Duplicate names are allowed. */
   name(part: number): string;
+  /** Whether a member's name is Assay's own, such as `line`, and so can't match `..name`. */
+  hasMadeUpName?(part: number): boolean;
   /** Whether a member's key is a string, which reports put in quotes. The default is true. */
   hasTextKey?(part: number): boolean;
   /**

@@ -108,6 +108,7 @@ const OPTIONS = {
         "FIELD",
         "ignore a field in a layout, JSON or a binary format, such as units[2].x, or units[].x for all units. Use line[].x in JSON Lines, and the column name in CSV. To ignore a whole line of CSV or other text, use a path such as line[3]",
       ],
+      ["..NAME", "ignore the fields called NAME at any depth. This doesn't work with a layout"],
       ["member order", "ignore the order of object fields, map keys and archive entries"],
       [
         "value spelling",

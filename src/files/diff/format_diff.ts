@@ -34,6 +34,8 @@ export interface FormatSettings {
   readonly ignoresWhitespace?: boolean;
   /** The fields of a JSON object that may differ or be absent, although no option names them. */
   readonly optionalFields?: readonly string[] | undefined;
+  /** Whether to parse even equal files, to find out if any of their values is compared. */
+  readonly parsesEqualFiles?: boolean;
   /** The format from `--as`. */
   readonly as?: string | undefined;
   /** A reader built from the user's schema, which replaces the format's default reader. */

@@ -137,7 +137,7 @@ export class IgnoredEnds {
 
   private takeCell(expectedNode: number, actualNode: number, row: number): boolean {
     const column = this.expected.name(expectedNode);
-    const scope = this.rowScope.member(column);
+    const scope = this.rowScope.member(this.expected, expectedNode);
     const reason = ignoreReason(this.expected, expectedNode, scope);
     const distances = reason === null ? this.toleratedDistances(expectedNode, actualNode) : [];
     if (distances === null) return false;

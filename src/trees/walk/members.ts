@@ -46,7 +46,11 @@ export class Members {
 
   scope(i: number, around: SelectionScope): SelectionScope {
     if (around === FULL_SCOPE) return around;
-    return around.member(this.name(i), around.namesRepeats ? this.repeat(i) : 0);
+    return around.member(
+      this.tree,
+      this.parts[i] as number,
+      around.namesRepeats ? this.repeat(i) : 0,
+    );
   }
 
   /** A copy of `partners` with -1 for ignored members, whose order doesn't count. */

@@ -141,7 +141,7 @@ export class NodeHashes {
       const part = top.parts[top.index] as number;
       if (top.isRecord) top.name = tree.name(part);
       const scope = top.isRecord
-        ? top.scope.member(top.name)
+        ? top.scope.member(tree, part)
         : top.scope.element(tree, top.node, top.index, part);
       if (!this.isLeftOut(part, scope)) {
         if (top.isRecord && open.length === 1 && this.isCounted?.(top.name) === false) continue;

@@ -130,8 +130,8 @@ export class ListPairer {
     const areRecords = lists.every((list) => list.tree.shape(elementAt(list, 0)) === "record");
     for (const name of areRecords && declared === undefined ? this.candidateKeys() : []) {
       const part = memberOf(expected.tree, elementAt(expected, 0), name);
-      const isCompared =
-        ignoreReason(expected.tree, part, scopeAt(expected, 0, this.scope).member(name)) === null;
+      const scope = scopeAt(expected, 0, this.scope).member(expected.tree, part);
+      const isCompared = ignoreReason(expected.tree, part, scope) === null;
       if (isCompared && (yield* this.isKeyInPlace(name))) return pairByIndex(lists);
       const keys = yield* this.keysOf(name);
       if (keys === null) continue;

@@ -26,6 +26,38 @@ test.each([
   expect(verdict).toBe("match");
 });
 
+test.each([
+  ["..line", '{"at":{"line":1},"n":3}\n{"line":1}\n'],
+  ["..line[]", '{"line":[1],"n":3}\n{"n":3}\n'],
+  ["..line", "line,n\n1,3\n"],
+  ["..column1", "column1,n\n1,3\n"],
+])("%s in %j ignores only the data's own field", async (path, text) => {
+  const verdictWith = async (digit: string) =>
+    (await reportOn(text, text.replaceAll(new RegExp(`\\b${digit}`, "g"), "7"), { ignore: [path] }))
+      .verdict;
+  expect([await verdictWith("1"), await verdictWith("3")]).toEqual(["match", "mismatch"]);
+});
+
+test.each([
+  ["line[]", '{"n":3}\n{"n":3}\n', ""],
+  ["line[2]", "name,n\na,3\n", ".csv"],
+  ["column2", "name,n\na,3\n", ".csv"],
+  ["column2", "1,3\n2,3\n", ".csv"],
+])("the made-up name %s matches in %j, but not after ..", async (path, text, ending) => {
+  const ignoring = (name: string) =>
+    reportOn(text, text.replaceAll("3", "7"), { ignore: [name] }, ending);
+  expect((await ignoring(path)).verdict).toBe("match");
+  expect(await ignoring(`..${path}`)).toMatchObject({
+    verdict: "mismatch",
+    files: { notes: [expect.stringContaining(`neither file has ..${path}`)] },
+  });
+});
+
+test("beside a single document, line means its field, and doesn't excuse extra lines", async () => {
+  const { verdict } = await reportOn('{"n":1}\n', '{"n":2}\n{"n":3}\n', { ignore: ["line"] });
+  expect(verdict).toBe("mismatch");
+});
+
 test.each(["..a", "a..b[].c", '..["a b"]', '..["3"]'])("%s is read and written alike", (text) => {
   expect(pathText(readPath(text))).toBe(text);
 });

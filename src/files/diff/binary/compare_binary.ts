@@ -301,7 +301,7 @@ class BinaryComparison {
     } = this;
     if (this.wrapped === null || root.isOnly) return yield* areAllIgnored(trees, root, counter);
     if (this.wrapped === "file") return this.isContentIgnored;
-    return yield* areAllIgnored(trees, root.member(CONTENT), counter, (tree) =>
+    return yield* areAllIgnored(trees, root.named(CONTENT, 0, true), counter, (tree) =>
       memberOf(tree, tree.root, CONTENT),
     );
   }
@@ -399,7 +399,7 @@ class BinaryComparison {
     }
     const [expected, actual] = files;
     if (expected === undefined || actual === undefined) return NO_DIFF;
-    if (areEqual(expected, actual)) {
+    if (areEqual(expected, actual) && !this.settings.parsesEqualFiles) {
       this.sameContent = actual.length;
       return null;
     }

@@ -113,6 +113,10 @@ export class BinaryTree implements Tree {
       : this.wholeText(key);
   }
 
+  hasMadeUpName(part: number): boolean {
+    return this.table.hasMadeUpName(part);
+  }
+
   hasTextKey(part: number): boolean {
     const key = this.table.nameOf(part);
     return typeof key === "string" || this.table.type(key).isText === true;

@@ -13,8 +13,9 @@ const TOP_TYPE: NodeType = { shape: "list" };
  */
 const [START, END, NAME, TYPE, CONTENT] = [0, 1, 2, 3, 4];
 /**
- * The NAME column holds the row of the node's key, IS_KEY, NO_NAME, or FIRST_NAME minus an index
- * into `names`. A key node names the next node, and doesn't count as a part.
+ * The NAME column holds the row of the node's key, IS_KEY, NO_NAME, or FIRST_NAME minus a code:
+ * twice an index into `names`, plus 1 if the name is made up. A key node names the next node, and
+ * doesn't count as a part.
  */
 const [IS_KEY, NO_NAME, FIRST_NAME] = [-1, -2, -3];
 /**
@@ -53,9 +54,9 @@ export class BinaryNodeTable {
     return this.rows.size;
   }
 
-  /** Names the next node, which is a member of a record. */
-  member(name: string): this {
-    this.nextName = FIRST_NAME - this.names.add(name);
+  /** Names the next node, a member of a record. The name is made up unless the user's data has it. */
+  member(name: string, isMadeUp = true): this {
+    this.nextName = FIRST_NAME - (2 * this.names.add(name) + Number(isMadeUp));
     return this;
   }
 
@@ -165,7 +166,12 @@ export class BinaryNodeTable {
   nameOf(row: number): string | number {
     const name = this.rows.get(row, NAME);
     if (name === NO_NAME) return "";
-    return name > FIRST_NAME ? name : this.names.get(FIRST_NAME - name);
+    return name > FIRST_NAME ? name : this.names.get((FIRST_NAME - name) >> 1);
+  }
+
+  hasMadeUpName(row: number): boolean {
+    const code = FIRST_NAME - this.rows.get(row, NAME);
+    return code > 0 && code % 2 === 1;
   }
 
   /** The node's value; null for a record or list. */

@@ -73,7 +73,8 @@ class Reader {
       if (this.isSchemaPartial && !field.isGuessed) {
         throw new DecodeLimitError(starts[0] as number, `it has more than ${this.maxNodes} values`);
       }
-      this.out.member(resolution === "overwritten" ? `overwritten-${field.name}` : field.name);
+      if (resolution === "overwritten") this.out.member(`overwritten-${field.name}`);
+      else this.out.member(field.name, field.isInMap === true);
       if (field.isRepeated) this.readList(message, member);
       else {
         const record = this.wire.recordAt(starts[0] as number) as WireRecord;

@@ -172,6 +172,10 @@ export class JsonTree implements Tree {
     return text;
   }
 
+  hasMadeUpName(part: number): boolean {
+    return part === LINES;
+  }
+
   about(node: number): NodeInfo {
     if (this.optionalNodes?.includes(node)) return OPTIONAL_INFO;
     return node === LINES ? LINES_INFO : VALUE_INFO;

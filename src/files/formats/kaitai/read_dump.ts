@@ -47,7 +47,7 @@ function* select(
   for (let i = 0; i < parts.length; i++) {
     if (counter.shouldYieldAfter(UNITS_PER_PART)) yield;
     const part = parts[i] as number;
-    const inner = isList ? scope.element(tree, node, i, part) : scope.member(tree.name(part));
+    const inner = isList ? scope.element(tree, node, i, part) : scope.member(tree, part);
     const option = excludingOption(inner);
     // Elements that --only selects by index must keep that index, so the other elements aren't
     // optional.

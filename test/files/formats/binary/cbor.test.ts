@@ -183,3 +183,9 @@ test.each([
   expect(report.files.finding.split(": ").at(-1)).toBe(order);
   expect(offsetInFiles(report, report.first_divergence)).toBe(offset);
 });
+
+test("..NAME matches a map's key, but not the made-up name of a tag", async () => {
+  const options = { as: "cbor", ignore: ["..tag1"] };
+  expect(await verdictOn("a1 6474616731 01", "a1 6474616731 02", options)).toBe("match");
+  expect(await verdictOn("a1 6161 c101", "a1 6161 c102", options)).toBe("mismatch");
+});

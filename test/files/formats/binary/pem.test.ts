@@ -110,3 +110,8 @@ test("a .pem file is PEM after a long description, but not without a block", asy
   const plain = await reportOn(...files("one\n", "two\n"), { ending: ".pem" });
   expect(plain.first_divergence.field).toBe("line 1");
 });
+
+test.each(["..content", "..label"])("%s doesn't match the parts of a block", async (path) => {
+  const other = path === "..label" ? key("01", { label: "KEY" }) : key("02");
+  expect(await verdictOn(...files(key("01"), other), { ignore: [path] })).toBe("mismatch");
+});

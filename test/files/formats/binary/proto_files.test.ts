@@ -39,6 +39,19 @@ const ORDER = {
     }`),
 };
 
+test.each([
+  ["..value", "0a 05 0a0161 1001  1002", "match"],
+  ["..value", "0a 05 0a0161 1002  1001", "mismatch"],
+  ["..key", "0a 05 0a0162 1001  1001", "mismatch"],
+  ["stock[].value", "0a 05 0a0161 1002  1001", "match"],
+  ["..stock", "0a 05 0a0161 1002  1001", "match"],
+])("beside a map, --ignore %s with %s gives a %s", async (path, actual, verdict) => {
+  const proto = proto3("message M { map<string, int32> stock = 1; int32 value = 2; }");
+  expect(await verdictOn("0a 05 0a0161 1001  1001", actual, { proto, ignore: [path] })).toBe(
+    verdict,
+  );
+});
+
 test("a oneof may have a group", async () => {
   const proto = [
     schema("message M { oneof o { int32 a = 1; group G = 2 { optional int32 x = 3; } } }"),

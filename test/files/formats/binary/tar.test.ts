@@ -163,6 +163,24 @@ describe.each([
   });
 });
 
+describe.each([
+  ["tar", tar],
+  ["tar.gz", (...entries) => gzipSync(tar(...entries))],
+])("in a %s", (_, pack) => {
+  test.each([
+    ["content", {}, '{"content":1,"n":2}'],
+    ["mode", { mode: "0000755" }, '{"mode":1,"n":1}'],
+    ["time", { time: LATER }, '{"time":1,"n":1}'],
+    ["name", { name: "b" }, '{"name":1,"n":1}'],
+  ])("..%s ignores a field in an entry, but not the entry's own", async (name, header, content) => {
+    const expected = pack(entry({}, `{"${name}":1,"n":1}`));
+    const verdictWith = (...given) =>
+      verdictOn(expected, pack(entry(...given)), { ignore: [`..${name}`, "value spelling"] });
+    expect(await verdictWith({}, `{"${name}":2,"n":1}`)).toBe("match");
+    expect(await verdictWith(header, content)).toBe("mismatch");
+  });
+});
+
 test("the padding of the last record isn't a separate difference", async () => {
   const filled = (...entries) => Buffer.concat(entries, 10240);
   expect(await differencesOf(filled(A, B), filled(A))).toHaveLength(1);

@@ -74,7 +74,7 @@ class SchemaBuilder {
         (part, i) =>
           [
             tagOf(i + 1, part.kind.wireType),
-            { ...part, slot: part.name, isImplicit: true },
+            { ...part, slot: part.name, isImplicit: true, isInMap: true },
           ] as const,
       );
       return {

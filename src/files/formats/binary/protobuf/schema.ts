@@ -19,6 +19,8 @@ export interface ProtoField {
   readonly slot?: string;
   readonly message?: Message;
   readonly isMap?: boolean;
+  /** The field is a map entry's `key` or `value`, which the schema doesn't name. */
+  readonly isInMap?: boolean;
   /** The names of an enum's or a bool's values. */
   readonly words?: ReadonlyMap<number, string>;
   /**

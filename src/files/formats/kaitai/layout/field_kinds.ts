@@ -220,7 +220,7 @@ export class FieldKinds {
   ): FieldKind {
     const known = outer.inner.get(field) ?? [];
     for (const kind of known) if (kind.type === type) return kind;
-    const whole = outer.scope.member(field.id);
+    const whole = outer.scope.named(field.id);
     const scope = field.repeat === null ? whole : whole.anyElement();
     const ignored =
       outer.ignored ??
