@@ -141,7 +141,7 @@ describe("a table", () => {
   });
 
   test("has its comments and empty rows counted, without a warning", async () => {
-    const lab = await openLab(`files: s.csv\n${NAMED}`, { "s.csv": "#\na,b\n# fff,1\n1,2\n,\n\n" });
+    const lab = await openLab(`files: s.csv\n${NAMED}`, { "s.csv": "#\na,b\n# fff\n1,2\n,\n\n" });
     expect(lab).toMatchObject({ commentRows: 2, unusedEntries: 1, warnings: [] });
   });
 
@@ -153,6 +153,10 @@ describe("a table", () => {
     ["csv", 'a;1\n#f00;"2\n3"', 2, ["a", "#f00"]],
     ["csv", "#f00,1\n#800,2", 2, ["#f00", "#800"]],
     ["csv", "a,1\n#,2", 2, ["a", "#"]],
+    ["csv", "#f00,1\na,2", 1, ["#f00", "a"]],
+    ["csv", "a,1\n# b,2", 2, ["a", "# b"]],
+    ["csv", "a;1\n##null##;2", 2, ["a", "##null##"]],
+    ["csv", "a\n#b", 2, ["a", "#b"]],
     ["tsv", "#f00\t1\na\t2", 1, ["#f00", "a"]],
     ["tsv", "a\t1\n# b\t2", 2, ["a", "# b"]],
   ])("the %s %j is refused until it sets comments", async (lines, text, line, inputs) => {
@@ -160,9 +164,17 @@ describe("a table", () => {
     expect(await firstCells(lines, text, "comments: false")).toEqual(inputs);
   });
 
+  test("may have a header that starts with #, once it sets comments", async () => {
+    const open = (more: string) =>
+      splitLab(`files: s.csv\n${NAMED}\n${more}`, { "s.csv": "#,a,b\n1,x,y\n" });
+    await expect(open("")).rejects.toThrow(/s\.csv:1: .*"comments: false" .* the header/);
+    expect(Object.keys(await open("comments: false"))).toHaveLength(1);
+  });
+
   test.each([
-    ["csv", "#code,size\na,1\n# b,2\n##,3\n#EOF\n#one, two, three", ""],
-    ["csv", "a\n#b", ""],
+    ["csv", "# Sizes\na,1\n#EOF\n#one, two, three", ""],
+    ["csv", "#code,size\na,1\n# b,2\n##,3", "comments: true"],
+    ["csv", "a\n#b", "comments: true"],
     ["tsv", "# a, b\na\t1", ""],
     ["tsv", "#b\t1\na\t2", "comments: true"],
   ])("the %s %j has only comments beside its case", async (lines, text, more) => {

@@ -71,3 +71,45 @@ test.each([
   const suite = [{ in: "a", out: 1 }, invalid];
   expect(await rejectedInputs(`${JSON_LAB}\nrejected: ${condition}`, suite)).toEqual(["x"]);
 });
+
+test.each([
+  [TABLE_LAB, "in,out,result\n0,1,TRUE\n1,1,FALSE"],
+  [TABLE_LAB, "in,out,result\n0,1,1\n1,1,0"],
+  [TABLE_LAB, "in,out,result\n0,1,x\n1,1,"],
+  [JSON_LAB, withResults("yes", "no")],
+  [JSON_LAB, withResults(1, 0)],
+  [`${JSON_LAB}\nwhere: result`, withResults(1, 0, undefined)],
+])(
+  "a negated path that misses a word for false is refused, and the remedy works: %#",
+  async (lab, suite) => {
+    const { message } = await rejectedInputs(`${lab}\nrejected: [in, {not: result}]`, suite).catch(
+      (error) => error,
+    );
+    const [, remedy] = /means invalid, write (rejected: \[in, .*\]), or remove/.exec(message);
+    expect(await rejectedInputs(`${lab}\n${remedy}`, suite)).toEqual(["1"]);
+  },
+);
+
+test.each([
+  [withResults(true, "yes", 1), []],
+  [withResults([], {}, "", "ok"), []],
+  [withResults(0, false), ["1"]],
+  [withResults("no", undefined), ["1"]],
+])("a negated path is accepted for %j", async (suite, rejected) => {
+  expect(await rejectedInputs(`${JSON_LAB}\nrejected: {not: result}`, suite)).toEqual(rejected);
+});
+
+test("an empty mark is refused if cases need no answer, but not if they are recorded", async () => {
+  const suite = withResults([], ["why"]);
+  const open = (expected: string, rejected: string) =>
+    rejectedInputs(
+      `${JSON_LAB.replace("expected: [out]", expected)}\nrejected: ${rejected}`,
+      suite,
+    );
+  await expect(open("expected: []", "result")).rejects.toThrow(
+    "rejected marks this case only because result is []. If it is valid, write rejected: ['result[]']",
+  );
+  expect(await open("expected: []", "['result[]']")).toEqual(["1"]);
+  expect(await open("expected: []", "[result, .]")).toEqual(["0", "1"]);
+  expect(await open("", "result")).toEqual(["0", "1"]);
+});
