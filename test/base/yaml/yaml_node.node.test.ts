@@ -54,3 +54,14 @@ test.each(globSync("conformance/**/*.ksy"))(
     }
   },
 );
+
+test.each([
+  ["a:\n  b: 'one\ntwo'\n", "3: invalid YAML: this line is inside ' '; indent it more"],
+  ["a:\n  b: 'it''s\ntwo' # c\n", "3: invalid YAML: this line is inside ' '; indent it more"],
+  ['a:\n  b: "\\"one\ntwo"', '3: invalid YAML: this line is inside " "; indent it more'],
+  ["a:\n  b: 'one\nc: 2\n", "2: invalid YAML: this ' has no closing '"],
+  ["a:\n  b: 'one\nc: 'two'\n", "2: invalid YAML: this ' has no closing '"],
+  ["a:\n  b: 'one\nc: '#two'\n", "2: invalid YAML: this ' has no closing '"],
+])("the quote in %j is called unclosed only if it is", (text, message) => {
+  expect(() => readYaml("t.ksy", text)).toThrow(`t.ksy:${message}`);
+});
