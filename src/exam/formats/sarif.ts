@@ -1,3 +1,5 @@
+import { LIMITS } from "../../base/limits.ts";
+import { plural } from "../../base/text/plural.ts";
 import { HI, LO, splitmix64 } from "../../labs/kernel/splitmix64.ts";
 import { courseBlock } from "../../report/blocks.ts";
 import { errataLinkBlock } from "../../report/course/errata.ts";
@@ -77,7 +79,11 @@ function runOf(answer: Answer, hasFailure: boolean): object {
       kind === "same-output" ||
       (kind === "unfinished" && (isInterruption || !hasFailure)),
   );
-  const concluding = renderOverview([answer]).map(messageText).join("\n");
+  const omitted = results.splice(LIMITS.sarif_results).length;
+  const limit = `${plural(omitted, "more result")} left out, because GitHub accepts at most ${LIMITS.sarif_results} in a run.`;
+  const concluding = [...renderOverview([answer]), ...(omitted > 0 ? [limit] : [])]
+    .map(messageText)
+    .join("\n");
   return {
     tool: {
       driver: {

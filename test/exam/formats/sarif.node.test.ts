@@ -4,7 +4,7 @@ import AjvDraft04 from "ajv-draft-04";
 import addFormats from "ajv-formats";
 import { expect, test } from "vitest";
 import { REPORT_FORMATS } from "../../../src/exam/formats/formats.ts";
-import { EXAMS, examWithEveryOutcome } from "../exams.ts";
+import { caseOf, EXAMS, examOf, examWithEveryOutcome } from "../exams.ts";
 
 /** These tests need Node: ajv generates code, which workerd doesn't allow. */
 
@@ -41,3 +41,17 @@ test.each([
   damage(log);
   expect(validate(log)).toBe(false);
 });
+
+test.each([
+  [25_000, undefined],
+  [25_002, "2 more results left out"],
+])(
+  "of %i results, a run keeps as many as GitHub accepts",
+  { tags: "integration" },
+  (length, note) => {
+    const cases = Array.from({ length }, (_, i) => caseOf(`zab/${i}`, "unexpectedly-passed"));
+    const [{ results, invocations }] = JSON.parse(REPORT_FORMATS.sarif.render(examOf(cases))).runs;
+    expect(results).toHaveLength(25_000);
+    expect(/\d+ more results left out/.exec(JSON.stringify(invocations))?.[0]).toBe(note);
+  },
+);
