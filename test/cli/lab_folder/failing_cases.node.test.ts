@@ -123,3 +123,24 @@ test("a case without a title of its own is labelled with its input, and its file
   }
   expect(text.match(/(?<=^suite\/.* {2})w\d$/gm)).toEqual(["w2", "w3", "w4"]);
 });
+
+test("cases whose inputs start alike are told apart by their lines, or else their names", async () => {
+  const start = "w".repeat(70);
+  const [a, b, c, d] = [..."abcd"].map((end) => JSON.stringify({ word: start + end, plural: "" }));
+  const lab = writeLab('files: s.json\ncases: "[]"\ninput: word\nexpected: plural', {
+    "s.json": `[${a},\n${b},\n${c},${d},\n{"word": "other", "plural": ""}]`,
+  });
+  // The first of several programs may pass, and so not quote the input.
+  for (const [program, ...others] of [[NAIVE], ["true", "--program", "cat"]]) {
+    const { html } = await examine(lab, program, others);
+    const labels = [...html.matchAll(/<summary><span>(?:w+… \((.*?)\)|(other))</g)];
+    const name = expect.stringMatching(/^suite\/s\/[0-9a-f]{8}$/);
+    expect(labels.map(([, suffix, whole]) => suffix ?? whole)).toEqual([
+      "line 1",
+      "line 2",
+      name,
+      name,
+      "other",
+    ]);
+  }
+});
