@@ -133,7 +133,7 @@ test("cases whose inputs start alike are told apart by their lines, or else thei
   // The first of several programs may pass, and so not quote the input.
   for (const [program, ...others] of [[NAIVE], ["true", "--program", "cat"]]) {
     const { html } = await examine(lab, program, others);
-    const labels = [...html.matchAll(/<summary><span>(?:w+… \((.*?)\)|(other))</g)];
+    const labels = [...html.matchAll(/<summary><span>(?:w+\.\.\. \((.*?)\)|(other))</g)];
     const name = expect.stringMatching(/^suite\/s\/[0-9a-f]{8}$/);
     expect(labels.map(([, suffix, whole]) => suffix ?? whole)).toEqual([
       "line 1",
