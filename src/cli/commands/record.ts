@@ -22,7 +22,7 @@ import { matchingCases, selectCasesByPattern } from "../examiner/cases.ts";
 import { withFolderLock } from "../lab_folder/folder_lock.ts";
 import { examOfFolder } from "../lab_folder/folder_report.ts";
 import { GoldenFolder } from "../lab_folder/golden_folder.ts";
-import { createLabContext, folderCase } from "../lab_folder/lab_context.ts";
+import { createLabContext, folderCase, requireComparison } from "../lab_folder/lab_context.ts";
 import { labFolderOf } from "../lab_folder/lab_option.ts";
 import { openLabFolder, warnOfOrphanDumps } from "../lab_folder/open_folder.ts";
 import { recordCases } from "../lab_folder/record_cases.ts";
@@ -83,6 +83,7 @@ async function recordIn(
   const updated = new Set(named.map(({ customCase }) => customCase.name));
   const context = await createLabContext(commandLine, folder, lab);
   const program = new UserProgram(command, context.programSettings);
+  await requireComparison(context, [program]);
   const golden = new GoldenFolder(folder, lab, lock);
   const mayChange = (customCase: CustomCase) => updated.has(customCase.name);
   const recorder = {

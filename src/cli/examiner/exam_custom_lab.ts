@@ -37,6 +37,7 @@ import {
   folderCase,
   folderInfoOf,
   readLabContext,
+  requireComparison,
 } from "../lab_folder/lab_context.ts";
 import { isServedLab } from "../lab_folder/lab_option.ts";
 import { detectNondeterminism, findUninitialisedMemoryOf } from "../lab_folder/nondeterminism.ts";
@@ -61,6 +62,7 @@ import {
   type ExamReportFields,
 } from "./examine.ts";
 import { customLabPlanner } from "./planned_runs.ts";
+import { parsePrograms } from "./program_names.ts";
 
 /** Parses the command line of an exam in a custom lab. */
 export async function prepareCustomExam(
@@ -97,7 +99,11 @@ export async function prepareCustomExam(
       return program.dumpCommand(customCase);
     },
     inputOf: ({ customCase }) => customCase.input,
-    crossLab: async () => (await import("./cross/cross_custom_lab.ts")).folderCrossLab(context),
+    async crossLab() {
+      const programs = parsePrograms(commandLine).map(({ command }) => createProgram(command));
+      await requireComparison(context, programs);
+      return (await import("./cross/cross_custom_lab.ts")).folderCrossLab(context);
+    },
     async createExaminers(programs, _, showsPass) {
       if (
         expectedDumps.reference === null &&
@@ -109,6 +115,7 @@ export async function prepareCustomExam(
           `${folder} has no recorded dumps; run assay record, or pass --reference CMD`,
         );
       }
+      await requireComparison(context);
       const isAll = !context.isAdHocCase && suite === "published";
       if (isAll && !isServedLab(folder)) warnOfOrphanDumps("exam", folder, lab);
       // All programs share each expected dump, so it is read or generated only once.

@@ -61,7 +61,7 @@ export async function labSettingsWith(
 }
 
 /** Ignoring a value's order or spelling, or allowing a tolerance, still compares that value. */
-function leavesValuesOut(
+export function leavesValuesOut(
   layout: CustomLab["layout"],
   { ignoredPaths, only = [], spans }: CompareSettings,
 ): boolean {

@@ -53,7 +53,7 @@ async function compareOnce(
   const spans = maskIgnoredSpans(files, settings.spans, before);
   const compared = [expected, spans.actual] as const;
   // Skip the layout for equal files, which have no differences to name.
-  if (layout === null || areEqual(...compared)) {
+  if (layout === null || (areEqual(...compared) && !settings.parsesEqualFiles)) {
     let findings = await compareRaw(compared, settings, runContext);
     // Overwriting the ignored ranges with the expected bytes may have broken the JSON, or moved its
     // parse error.

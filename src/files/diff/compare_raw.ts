@@ -38,12 +38,13 @@ export async function compareRaw(
   const isEqual = ends.prefix === Math.max(expected.length, originalActual.length);
   const kind = await recogniseFiles([expected, originalActual], settings, runContext);
   const areTexts = kind.contents[0].encoding !== null;
-  const text = isEqual
+  const isSkipped = isEqual && !settings.parsesEqualFiles;
+  const text = isSkipped
     ? null
     : await compareFormats([expected, originalActual], kind, settings, runContext);
   // Binary formats apply only to whole files, not to excerpts (`settings.start`).
   const isPlain =
-    isEqual || kind.binary.length === 0 || settings.start || mustCompareAsText(text, settings);
+    isSkipped || kind.binary.length === 0 || settings.start || mustCompareAsText(text, settings);
   const { binary, doubts } = isPlain
     ? { binary: null, doubts: [] }
     : await import("./binary/compare_binary.ts").then(({ compareBinary }) =>

@@ -23,6 +23,8 @@ export function* areAllIgnored(
     if (at === FULL_SCOPE || tree.shape(node) === "value") return true;
     const members = tree.shape(node) === "record" ? new Members(tree, node) : null;
     const parts = members?.parts ?? tree.parts(node);
+    // An empty field is a value too, even if a rule could match something inside it.
+    if (parts.length === 0) return node !== top(tree) && !at.isOnly;
     for (let i = 0; i < parts.length; i++) {
       if (counter.shouldYieldAfter(2)) yield;
       const part = parts[i] as number;

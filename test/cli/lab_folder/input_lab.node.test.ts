@@ -210,7 +210,7 @@ test.each([
   ["only: a", '{"a":1,"b":2}', '{"a":1,"b":3}', "passed"],
   ["only: c", '{"a":1,"b":2}', '{"a":1,"b":3}', "failed"],
   ["tolerance: [abs=0.1]", "[1.5]", "[1.55]", "passed"],
-  ["proto: p/a.proto\nignore: id", "\x08\x01", "\x08\x02", "passed"],
+  ["proto: p/a.proto\nignore: id", "\x08\x01\x12\x00", "\x08\x02\x12\x00", "passed"],
 ])("with %j, %j against %j has %s", async (option, expected, actual, outcome) => {
   const lab = writeLab(`input: in\nexpected: out\n${option}`, {
     ...PROTO,

@@ -246,6 +246,7 @@ class BinaryComparison {
       await (waiting ?? runContext?.pause());
       waiting = null;
     }
+    if (settings.parsesEqualFiles && this.wrapped === "file") await this.compareContent();
     const named = read.name === "protobuf" ? withFieldNumbers(step.value) : step.value;
     const mappedDiff = mapPaths(named, (path) => this.shown(path));
     // Don't report missing names after a parse error, since they may be in the unread rest.
@@ -288,6 +289,13 @@ class BinaryComparison {
         ...(mappedDiff.isGivenUp ? [{ why: "given-up" } as const] : []),
       ],
     };
+  }
+
+  /** Opens a wrapper's content, which the differ skips if the files are equal. */
+  private async compareContent(): Promise<void> {
+    const node = memberOf(this.trees[0], this.trees[0].root, CONTENT);
+    const scope = this.selection.root.member(this.trees[0], node);
+    await this.comparePacked({ nodes: [node, node], scope, path: [] });
   }
 
   /**
