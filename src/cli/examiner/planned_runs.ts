@@ -8,6 +8,7 @@ import type { CaseOutputs } from "../../exam/executions/outputs.ts";
 import type { NamedCase } from "../../exam/plan/case_names.ts";
 import {
   type CasePlan,
+  countLeftOut,
   EVERY_OUTPUT,
   listCandidateCases,
   planProbes,
@@ -41,12 +42,15 @@ export interface Planner<TCase> {
 export interface ExamPlanner<TCase> extends Planner<TCase> {
   /** Every case that any plan may include. */
   readonly candidates: readonly TCase[];
+  /** How many selected cases --without drops. */
+  readonly leftOut: number;
 }
 
 export function plannerOf<TCase extends LabCase>(request: SuiteRequest<TCase>): ExamPlanner<TCase> {
   return {
     settings: request,
     candidates: listCandidateCases(request),
+    leftOut: countLeftOut(request),
     probes: planProbes(request),
     limitsTimeouts: true,
     plan: (capabilities) => planSuite(request, capabilities),
@@ -61,6 +65,7 @@ export function customLabPlanner<TCase>(
   return {
     settings,
     candidates: cases,
+    leftOut: 0,
     probes: new Map(),
     limitsTimeouts: false,
     plan: () => withEveryOutput(cases),

@@ -17,6 +17,7 @@ import {
 } from "../plan/auto_suite.ts";
 import {
   comparesOnlyStates,
+  countLeftOut,
   EVERY_OUTPUT,
   listCandidateCases,
   planProbes,
@@ -35,7 +36,7 @@ import {
   suiteOutcome,
   summarizeTally,
 } from "../verdict/decide_suite.ts";
-import { buildExam } from "../verdict/exam_of.ts";
+import { buildExam, leftOutOf } from "../verdict/exam_of.ts";
 import { scoreDocument, verdictsOf } from "../verdict/score.ts";
 import { formatExecutionCommand, withPostedFlags } from "./posted_executions.ts";
 import type { ScenarioResult } from "./scenario_outputs.ts";
@@ -94,7 +95,8 @@ export async function verifySimulatedSuite(
   const auto = isAuto && {
     auto: describeChoice(suite, readCases, initialTally.probeResults, request.without),
   };
-  return exam && { ...exam, not_run: plan.size - readCases.length, ...auto };
+  const leftOut = leftOutOf({ leftOut: countLeftOut(request) });
+  return exam && { ...exam, not_run: plan.size - readCases.length, ...leftOut, ...auto };
 }
 
 async function decideScenarios(

@@ -37,7 +37,7 @@ export function buildExam(
 
 /** The cases that a custom lab lacks, on purpose or not. */
 export interface AbsentCases {
-  /** How many cases the lab's configuration or --skip excludes. */
+  /** How many cases the lab's configuration, --skip or --without excludes. */
   readonly leftOut?: number;
   readonly unusedEntries?: number | undefined;
   readonly commentRows?: number | undefined;

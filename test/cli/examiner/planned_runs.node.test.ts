@@ -81,6 +81,19 @@ describe.each(Object.keys(ROUTES))("%s", (route) => {
   });
 });
 
+test("the cases that --without drops count as left out, in every route", async () => {
+  const { exam: job } = await ROUTES.job(FULL, "outage");
+  const { exam } = await command("exam", "--suite=auto")(FULL, "outage");
+  expect(job.left_out).toBe(exam.left_out);
+  for (const more of [[], CROSS]) {
+    const examine = command("exam", "--suite=thorough", "--scenario=T2*", ...more);
+    const [all, some] = [(await examine(FULL)).exam, (await examine(FULL, "outage")).exam];
+    expect(all.left_out).toBeUndefined();
+    expect(some.left_out).toBe(all.cases.length - some.cases.length);
+    expect(exam.left_out).toBeGreaterThan(some.left_out);
+  }
+});
+
 test.each([[[]], [CROSS]])(
   "--require still applies when --scenario selects one case: %j",
   async (more) => {
