@@ -275,3 +275,9 @@ export function largeCaseOf(lab: Lab): SuiteCase | null {
   if (lab.large === undefined) return null;
   return { name: `${lab.id}/${LARGE}`, scenario: lab.scenario(lab.large), is_large: true };
 }
+
+/** The cases of all built-in suites. A case occurs once for each suite that has it. */
+export async function listAllCases(lab: Lab): Promise<SuiteCase[]> {
+  const fixed: SuiteCase[] = lab.suites.flatMap((suite) => casesOf(lab, suite));
+  return fixed.concat((await loadAutoSuite(lab))?.cases ?? [], largeCaseOf(lab) ?? []);
+}

@@ -88,6 +88,7 @@ export async function prepareCustomExam(
     isCustom: true,
     suite,
     cases: lab.cases.map((customCase) => folderCase(lab, customCase)),
+    listAllCases: async () => lab.ownCases.map((customCase) => folderCase(lab, customCase)),
     leftOut: lab.leftOut,
     unusedEntries: lab.unusedEntries,
     commentRows: lab.commentRows,

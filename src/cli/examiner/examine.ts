@@ -43,6 +43,8 @@ export interface ExaminedLab<TCase extends NamedCase> extends AbsentCases {
   readonly cases: readonly TCase[];
   /** The large run, for programs that get through the others. Null if only other suites have it. */
   readonly large?: TCase | null | undefined;
+  /** The cases of all the lab's suites, any of which a known-failing list may name. */
+  listAllCases(): Promise<readonly NamedCase[]>;
   createPlanner(selected: readonly TCase[]): Promise<ExamPlanner<TCase>>;
   commandOf(program: string, testCase: TCase): string;
   inputOf?(testCase: TCase): CaseInput | undefined;

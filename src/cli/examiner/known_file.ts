@@ -18,17 +18,23 @@ type ListedLab = Pick<ExaminedLab<NamedCase>, "commandLine" | "id" | "isCustom" 
 const UPDATE = "--update-known-failing";
 
 /** The list is empty without --known-failing. The file needn't exist if it will be updated. */
-export function readKnownFailing(
-  lab: ListedLab & Pick<ExaminedLab<NamedCase>, "cases" | "large">,
+export async function readKnownFailing(
+  lab: ListedLab & Pick<ExaminedLab<NamedCase>, "cases" | "large" | "listAllCases">,
   candidates: readonly NamedCase[],
   programs: readonly string[],
   formerNames: readonly string[] = [],
-): KnownFailing {
+): Promise<KnownFailing> {
   const file = lab.commandLine.text("known-failing");
   const isUpdated = lab.commandLine.has("update-known-failing");
   if (isUpdated) checkUpdate(lab, file);
   const text = file === undefined ? "" : readList(file, isUpdated);
-  const suite = [...new Set(lab.cases.concat(candidates, lab.large ?? []))];
+  const examined = [...new Set(lab.cases.concat(candidates, lab.large ?? []))];
+  // The entries of other suites' cases aren't stale, so the list must know those cases too.
+  const others = new Map(
+    (file === undefined ? [] : await lab.listAllCases()).map((other) => [other.name, other]),
+  );
+  for (const { name } of examined) others.delete(name);
+  const suite = [...examined, ...others.values()];
   return new KnownFailing(text, file ?? "", suite, programs, formerNames, lab.isCustom);
 }
 

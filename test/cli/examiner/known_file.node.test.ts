@@ -7,7 +7,7 @@ import { updateKnownFailing } from "../../../src/cli/examiner/known_file.ts";
 import { KnownFailing } from "../../../src/exam/verdict/known_failing/known_failing.ts";
 import { caseOf, mismatch } from "../../exam/exams.ts";
 import { PATTERNS, writeLab } from "../lab_folder/input_lab.ts";
-import { runCli, script, temporaryFolder, write } from "../support.ts";
+import { BIN_COMMAND, runCli, script, temporaryFolder, write } from "../support.ts";
 
 const validCases = (count: number) =>
   Object.fromEntries(
@@ -196,4 +196,36 @@ test("a short log names only a few outdated entries, and counts the rest", async
     /\n(FAILED .* passes\n){5}and 5 more\n(FAILED .* remove it\n){5}and 35 more\n/,
   );
   expect((await runCli([...args, "--details"])).stdout.match(/remove it$/gm)).toHaveLength(40);
+});
+
+describe("an update keeps the entries of the lab's other suites", () => {
+  async function update(text: string, ...args: string[]) {
+    const file = write(temporaryFolder(), "list.txt", text);
+    const { code } = await runCli(["exam", ...args, `--known-failing=${file}`, UPDATE]);
+    return [code, readFileSync(file, "utf8")];
+  }
+  const KV = [
+    "--lab=kv",
+    `--program=${BIN_COMMAND} mutant kv heal-forgotten`,
+    "--without=dump,digests",
+  ];
+
+  test.each([
+    ["a scenario", () => "--scenario=B"],
+    [
+      "a suite file",
+      () =>
+        `--suite=${write(temporaryFolder(), "s.tsv", "--seed 1 --ops 5 --keys 3 --scenario default\n")}`,
+    ],
+  ])("after %s of a built-in lab", async (_, option) => {
+    const kept = "kv/H004 # no heal yet\nkv/H00? # nor here\nkv/A\n";
+    expect(await update(`${kept}kv/gone\n`, ...KV, option())).toEqual([0, kept]);
+  });
+
+  test("after a suite file of a custom lab", async () => {
+    const lab = writeLab("output: stdout", { "cases.tsv": "--n 1\tone\n--n 2\ttwo\n" });
+    const suite = write(temporaryFolder(), "s.tsv", "--n 1\tone\n");
+    const args = [`--lab=${lab}`, `--suite=${suite}`, "--program=echo", "--reference=echo"];
+    expect(await update("one\ntwo # later\ngone\n", ...args)).toEqual([0, "two # later\n"]);
+  });
 });

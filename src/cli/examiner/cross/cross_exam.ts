@@ -36,7 +36,7 @@ export async function runCrossExam<TCase extends NamedCase>(
   const crossLab = { ...(await lab.crossLab()), leftOut: lab.leftOut ?? 0 };
   const examiner = new CrossExaminer(crossLab, commandLine, planner, interruption);
   const names = examiner.programs.map(({ name }) => name);
-  const list = readKnownFailing(lab, planner.candidates, names);
+  const list = await readKnownFailing(lab, planner.candidates, names);
   const streams = examiner.programs.map(({ program }) => program.streams);
   excludeKnownCrashes(lab, list, streams);
   // Do this outside the examiner, which treats a failure as a disagreement to explain.

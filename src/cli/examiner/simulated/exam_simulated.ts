@@ -21,6 +21,7 @@ import {
   autoSuiteIn,
   defaultSuite,
   largeCaseOf,
+  listAllCases,
   rejectCaseOfOtherSuite,
   type SuiteCase,
   suiteCases,
@@ -64,6 +65,7 @@ export async function prepareSimulatedExam(
     suite,
     cases,
     large: asked ? undefined : large,
+    listAllCases: () => listAllCases(lab),
     async createPlanner(selected) {
       const isStateOnly =
         !commandLine.has("cross") &&
