@@ -27,11 +27,17 @@ export async function closeExam<TCase extends NamedCase>(
   const isUpdated = commandLine.has("update-known-failing");
   const rowOf = (testCase: NamedCase) =>
     columns.map(({ results }) => results.get(testCase as TCase) ?? null);
+  // The entries of the cases that no program ran aren't stale.
+  const hasRun = (testCase: NamedCase) => rowOf(testCase).some((result) => result !== null);
+  const listRows = () => given.suite.filter(hasRun).map(rowOf);
+  const listOthers = () =>
+    given.suite.filter((testCase) => !hasRun(testCase)).map(({ name }) => name);
+  const additions = isUpdated ? given.findAdditions(listRows(), listOthers()) : null;
   const totals = await inParallel(columns, 1, async (column, i) => {
     const { planned, results } = column;
     const not_run = planned.filter((testCase) => testCase !== large).length - results.size;
     const checked = [...results.keys()].map((testCase) => given.check(rowOf(testCase))[i] as Case);
-    const notes = await rerunStreamedCases(lab, column, checked);
+    const notes = await rerunStreamedCases(lab, column, checked, additions);
     // A failure that the list excuses, or is about to, must not let an exam pass without this run.
     const mayPass = not_run === 0 && (isUpdated || !checked.some(({ outcome }) => isBad(outcome)));
     const result = large && mayPass && planned.includes(large) ? await column.examine(large) : null;
@@ -40,10 +46,7 @@ export async function closeExam<TCase extends NamedCase>(
     return { not_run, notes, ...(large !== undefined && { large_run }) };
   });
 
-  // The entries of the cases that no program ran aren't stale.
-  const hasRun = (testCase: NamedCase) => rowOf(testCase).some((result) => result !== null);
-  const rows = given.suite.filter(hasRun).map(rowOf);
-  const others = given.suite.filter((testCase) => !hasRun(testCase)).map(({ name }) => name);
+  const [rows, others] = [listRows(), listOthers()];
   const list = await updateKnownFailing(lab, given, rows, others, interruption);
   const closed = totals.map((counts, i) => ({
     ...counts,

@@ -5,7 +5,7 @@ import type { Case } from "../../exam/exam.ts";
 import type { NamedCase } from "../../exam/plan/case_names.ts";
 import { joinedNotes } from "../../exam/verdict/decide_case.ts";
 import type { KnownFailing } from "../../exam/verdict/known_failing/known_failing.ts";
-import { standingOf } from "../../exam/verdict/standing.ts";
+import { standingOf, standingOfReport } from "../../exam/verdict/standing.ts";
 import { parseJobs } from "../arguments/options.ts";
 import type { Streams } from "../program/user_program.ts";
 import { inParallel } from "../system/in_parallel.ts";
@@ -31,13 +31,14 @@ export function excludeKnownCrashes<TCase extends NamedCase>(
 
 /**
  * Reruns streamed cases alone: every listed case that passed, and the failure that the log explains,
- * or every failure that an update would write to the list. `checked` has the column's results after the list.
- * Returns the exam's notes.
+ * or every failure that an update would write to the list. `checked` has the column's results after
+ * the list, and `additions` the entries that an update would add. Returns the exam's notes.
  */
 export async function rerunStreamedCases<TCase extends NamedCase>(
   { commandLine, inputOf }: ExaminedLab<TCase>,
   column: ExamColumn<TCase>,
   checked: readonly Case[],
+  additions: KnownFailing | null,
 ): Promise<string[]> {
   const holds = (test: "isStreamed" | "isStateful", testCase: TCase): boolean => {
     const input = inputOf?.(testCase);
@@ -45,8 +46,10 @@ export async function rerunStreamedCases<TCase extends NamedCase>(
   };
   const [explained] = rankFailures(checked, { conclusion: null });
   const isFailureDue = ({ name, outcome, trouble }: Case): boolean =>
-    commandLine.has("update-known-failing")
-      ? outcome !== "passed" && outcome !== "known-failing" && trouble?.kind !== "timed-out"
+    additions !== null
+      ? outcome !== "passed" &&
+        trouble?.kind !== "timed-out" &&
+        (outcome !== "known-failing" || additions.hasEntry(name))
       : name === explained?.name;
   const due = [...column.results].flatMap(([testCase, result], at) => {
     const ruled = checked[at] as Case;
@@ -77,7 +80,8 @@ export async function rerunStreamedCases<TCase extends NamedCase>(
 
 /** Everything about a failure that a known-failing list can pin. */
 function faultOf(result: Case): string {
-  const { groups, first_fields, failures } = result.cross ?? {};
+  const { groups, differences, first_fields, failures } = result.cross ?? {};
+  const fields = differences?.map(({ report }) => standingOfReport(report));
   const troubles = failures?.map(({ name, trouble }) => [name, trouble.kind, trouble.crash]);
-  return JSON.stringify([standingOf(result), groups, first_fields, troubles]);
+  return JSON.stringify([standingOf(result), groups, fields, first_fields, troubles]);
 }

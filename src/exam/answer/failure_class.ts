@@ -48,7 +48,7 @@ export function classifyFailure(
     return {
       id: `${lab}/${fault.id}`,
       short: `The programs agree, but ${fault.clause}`,
-      full: "Their result must match a published or listed hash, or the expected answer, and satisfy the lab's invariants. With --invariants, the dump must also be readable.",
+      full: "Their result must match a published or listed hash, and satisfy the lab's invariants. With --invariants, the dump must also be readable.",
     };
   }
   if (testCase.cross && outcome === "failed") {
@@ -61,6 +61,10 @@ export function classifyFailure(
         short,
         full: "It fails regardless of the other programs.",
       };
+    }
+    if (testCase.cross.baseline?.is_answer) {
+      const full = "Each program's output must match the case's expected answer.";
+      return { id: `${lab}/wrong-answer`, short: "A program's answer is wrong", full };
     }
     const full = "The outputs differ from each other. Any of them may be the wrong one.";
     const short = isFile ? "The files differ" : "The programs disagree";

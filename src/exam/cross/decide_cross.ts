@@ -5,12 +5,13 @@ import {
   describeStepMismatch,
 } from "../../custom_labs/golden/digest_list.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
+import type { Report } from "../../report/schema.ts";
 import type { Case, Cross } from "../exam.ts";
 import { type CaseOutputs, givenOutput, type Output } from "../executions/outputs.ts";
 import { type CaseVerdict, decideCase, type ProgramTraits } from "../verdict/decide_case.ts";
 import { DIGESTS_FIELD, firstFieldNames, shownFieldNames } from "../verdict/standing.ts";
 import { crossCase } from "./cross_case.ts";
-import { groupOutputs, type PairDifference } from "./group_outputs.ts";
+import { groupByAnswer, groupOutputs, type PairDifference } from "./group_outputs.ts";
 
 /** Decides a case in which programs are compared with each other. */
 
@@ -28,6 +29,11 @@ export type DecidedPeer<P extends PeerOutputs> = P & {
   readonly sha256: string;
 };
 
+export type Baseline = NonNullable<Cross["baseline"]> & {
+  /** With `is_answer`, the report on each wrong program. */
+  readonly mismatches?: ReadonlyMap<string, Report>;
+};
+
 /** A lab supplies these facts and comparisons for one case. */
 export interface CrossRules<P extends PeerOutputs> extends Pick<Cross, "flags" | "must_reject"> {
   readonly name: string;
@@ -39,7 +45,7 @@ export interface CrossRules<P extends PeerOutputs> extends Pick<Cross, "flags" |
   /** Compares the final states; null if no difference counts. */
   compare(a: DecidedPeer<P>, b: DecidedPeer<P>): Promise<PairDifference | null>;
   /** Finds the programs that match the lab's dump and digests, for known_results.ts. */
-  baselineOf(peers: readonly DecidedPeer<P>[]): Promise<Cross["baseline"]>;
+  baselineOf(peers: readonly DecidedPeer<P>[]): Promise<Baseline | undefined>;
   commandOf(peer: DecidedPeer<P>): string;
   digestsCommandOf(peer: DecidedPeer<P>): string;
 }
@@ -50,7 +56,10 @@ export interface CrossVerdict {
   readonly hasOtherDigests: boolean;
 }
 
-/** A case passes if every pair of programs agrees, and none fails individually. */
+/**
+ * A case passes if no program fails individually, and each gives its answer. If it has no answer,
+ * every pair of programs must agree instead.
+ */
 export async function decideCross<P extends PeerOutputs>(
   peers: readonly P[],
   rules: CrossRules<P>,
@@ -59,10 +68,12 @@ export async function decideCross<P extends PeerOutputs>(
   const decided = peers.map((peer) => decidePeer(hasSteps ? withEmptyDigests(peer) : peer));
   const answered = decided.filter(({ verdict }) => verdict.trouble === null);
   const incomparable = new Set<string>();
-  const grouping = await groupOutputs(answered, (a, b) => comparePair(a, b, rules, incomparable));
-  const hasFields = rules.needsFields && grouping.groups.length > 1;
+  const { mismatches, ...baseline } = (await rules.baselineOf(answered)) ?? {};
+  const grouping = mismatches
+    ? groupByAnswer(answered, mismatches)
+    : await groupOutputs(answered, (a, b) => comparePair(a, b, rules, incomparable));
+  const hasFields = rules.needsFields && !mismatches && grouping.groups.length > 1;
   const fields = hasFields && (await findFirstFields(answered, rules));
-  const baseline = await rules.baselineOf(answered);
   const outputs = answered.map((peer) => ({
     name: peer.name,
     command: rules.commandOf(peer),
@@ -81,8 +92,6 @@ export async function decideCross<P extends PeerOutputs>(
       kind: classifyIndividualFailure(peer.verdict),
       ...findSameDump(peer, answered),
     }));
-  // If the programs disagree, their differences are reported instead of the answer's.
-  const isAgreed = grouping.groups.length === 1 && failures.length + own_failures.length === 0;
   const { flags, must_reject } = rules;
   const cross = {
     ...grouping,
@@ -92,7 +101,7 @@ export async function decideCross<P extends PeerOutputs>(
     outputs,
     failures,
     ...(own_failures.length > 0 && { own_failures }),
-    ...(baseline && { baseline: isAgreed ? baseline : { ...baseline, report: undefined } }),
+    ...("agreeing" in baseline && { baseline }),
   };
   const shown = outputs.find(({ name }) => name === grouping.differences[0]?.name) ?? outputs[0];
   // Drop a program's note, which guesses why its hash doesn't match its dump, if another program's

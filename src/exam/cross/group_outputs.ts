@@ -1,3 +1,4 @@
+import type { Report } from "../../report/schema.ts";
 import type { GroupDifference, Grouping } from "../exam.ts";
 
 export type PairDifference = Omit<GroupDifference, "name" | "from">;
@@ -48,6 +49,28 @@ export async function groupOutputs<Output extends { readonly name: string }>(
     differences,
     also_agree: across.filter(agree).map(namesOf),
   };
+}
+
+/** Takes the place of a program in a difference. */
+export const EXPECTED_ANSWER = "the expected answer";
+
+/**
+ * Groups programs by whether they give a case's answer. They aren't compared with each other: two
+ * correct outputs may differ, and neither of two wrong ones is expected.
+ */
+export function groupByAnswer(
+  outputs: readonly { readonly name: string }[],
+  mismatches: ReadonlyMap<string, Report>,
+): Grouping {
+  const differences = [...mismatches].map(([name, report]) => ({
+    name,
+    from: EXPECTED_ANSWER,
+    report,
+    is_swapped: false,
+  }));
+  const correct = outputs.map(({ name }) => name).filter((name) => !mismatches.has(name));
+  const groups = [correct, ...differences.map(({ name }) => [name])];
+  return { groups: groups.filter(({ length }) => length > 0), differences, also_agree: [] };
 }
 
 /**

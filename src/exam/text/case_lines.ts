@@ -189,7 +189,6 @@ function crossLines(
     const [first, ...rest] = caseLines({ ...plain, ...failure }, { paint });
     return ["", paint("heading", `${formatName(name)}: ${first}`), ...rest];
   });
-  const wrongAnswer = cross.baseline?.report;
   const failingAlone = outputs.filter(({ name }) =>
     own_failures.some((failure) => failure.name === name),
   );
@@ -200,7 +199,6 @@ function crossLines(
   return [
     ...describeCross(cross).map((sentence) => findingLine(visible(sentence), paint)),
     ...indented(renderBlocks([noteBlock(testCase), rerun], { paint })),
-    ...(wrongAnswer ? ["", ...caseLines({ ...plain, report: wrongAnswer }, renderOptions)] : []),
     ...differing,
     ...failed,
   ];

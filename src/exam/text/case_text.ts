@@ -31,9 +31,7 @@ export function renderCase(
   renderOptions: RenderOptions,
   advice?: DumpAdvice,
 ): string[] {
-  const { cross } = testCase;
-  const lacksCommand = sharedFaultOf(cross) && !cross?.baseline?.report;
-  const rerun = block("rerun", lacksCommand ? formatCaseCommand(testCase) : null);
+  const rerun = block("rerun", sharedFaultOf(testCase.cross) ? formatCaseCommand(testCase) : null);
   return [
     ...indented(renderBlocks(sideBlocks(testCase), renderOptions)),
     ...caseLines(testCase, renderOptions, advice),

@@ -19,9 +19,7 @@ export function enforceKnownResults(result: Case, isStrict = false): Case {
       cross: { ...cross, invariants },
     };
   }
-  // Within a tolerance, programs may agree although only some of them are close to the answer.
-  const isRight = cross.groups.flat().map((name) => !contradictsKnownResult(cross, name));
-  const isWrong = baseline?.is_answer ? isRight.includes(false) : !isRight.includes(true);
+  const isWrong = cross.groups.flat().every((name) => contradictsKnownResult(cross, name));
   if (baseline === undefined || !isWrong) return result;
   return {
     ...result,
@@ -30,10 +28,9 @@ export function enforceKnownResults(result: Case, isStrict = false): Case {
   };
 }
 
-/** Whether a program's final state contradicts a published hash, a listed one or an answer. */
+/** Whether a program's final state contradicts a published or listed hash. */
 export function contradictsKnownResult({ baseline, outputs }: Cross, program: string): boolean {
-  if (baseline?.provenance !== "published" && !baseline?.is_listed && !baseline?.is_answer)
-    return false;
+  if (baseline?.provenance !== "published" && !baseline?.is_listed) return false;
   // A program may agree despite another hash, in ignored fields. It may also disagree despite the
   // same hash, in its digests.
   const output = outputs?.find(({ name }) => name === program);

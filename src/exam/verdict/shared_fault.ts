@@ -1,4 +1,3 @@
-import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
 import type { Case, Cross } from "../exam.ts";
 
@@ -22,13 +21,6 @@ export function sharedFaultOf(cross?: Cross): SharedFault | undefined {
     return { id: `invariant/${invariant}`, clause, detail: `${invariant}: ${detail}` };
   }
   if (!baseline?.fails_case) return undefined;
-  if (baseline.is_answer) {
-    const wrong = (outputs ?? []).flatMap(({ name }) =>
-      baseline.agreeing.includes(name) ? [] : name,
-    );
-    const detail = `the expected answer differs from the output of ${joinList(wrong)}`;
-    return { id: "wrong-answer", clause: "their answer is wrong", detail };
-  }
   const source = baseline.is_listed ? "cases.tsv lists" : "the published hash is";
   const detail = `they give ${outputs?.[0]?.sha256}, but ${source} ${baseline.sha256}`;
   return { id: "wrong-hash", clause: "their hash is wrong", detail };

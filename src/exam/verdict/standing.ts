@@ -26,6 +26,8 @@ export interface Standing {
   readonly lacksDump?: boolean;
   /** How the program crashed, such as `(SIGSEGV)`. Only an entry with this very field covers it. */
   readonly crash?: string;
+  /** Whether the failure depends on earlier cases in a stream. */
+  readonly isStreamOnly?: boolean;
 }
 
 /** Describes a known-failing list's entries for one case. */
@@ -41,6 +43,7 @@ export interface Claims {
 
 const PASSED: Standing = { kind: "passed", fields: [], shownFields: [] };
 const UNKNOWN: Standing = { kind: "unknown", fields: [], shownFields: [] };
+const STREAM_ONLY: Standing = { ...UNKNOWN, isStreamOnly: true };
 
 /**
  * The names of a report's first wrong field. In a binary format such as CBOR, these are the path
@@ -63,14 +66,25 @@ export function shownFieldNames(report: Report | null): string[] {
 
 /** A program's standing against the expected output. */
 export function standingOf(result: Case | null): Standing {
-  if (result === null || result.is_stream_only) return UNKNOWN;
+  if (result === null) return UNKNOWN;
+  if (result.is_stream_only) return STREAM_ONLY;
   const { outcome, report, trouble } = result;
   if (outcome === "passed" || outcome === "unexpectedly-passed") return PASSED;
   if (trouble !== null) return standingOfFailure(trouble);
+  const standing = standingOfReport(report);
+  return isDigestsFailure(result) ? { ...standing, shownFields: [DIGESTS_FIELD] } : standing;
+}
+
+/** The standing of a program that failed with this report. */
+export function standingOfReport(report: Report | null): Standing {
   const lacksDump =
     report !== null && report.verdict !== "match" && report.actual.size_bytes === null;
-  const shownFields = isDigestsFailure(result) ? [DIGESTS_FIELD] : shownFieldNames(report);
-  return { kind: "failed", fields: firstFieldNames(report), shownFields, lacksDump };
+  return {
+    kind: "failed",
+    fields: firstFieldNames(report),
+    shownFields: shownFieldNames(report),
+    lacksDump,
+  };
 }
 
 /** Whether an entry's FIELD is a {@link Standing.crash}. */
@@ -87,9 +101,9 @@ function standingOfFailure({ kind, crash }: RunFailure): Standing {
 }
 
 /**
- * The standings in a cross exam's case, in the order of `programs`. The unlisted programs stand in
- * for the expected output. If there are none, the group of agreeing programs that best fits the
- * list does. Only a program that doesn't fail on its own can stand in.
+ * The standings in a cross exam's case, in the order of `programs`. Unless the case has an answer,
+ * the unlisted programs stand in for the expected output. If there are none, the group of agreeing
+ * programs that best fits the list does. Only a program that doesn't fail on its own can stand in.
  */
 export function findCrossStandings(
   result: Case & { readonly cross: Cross },
@@ -97,13 +111,17 @@ export function findCrossStandings(
   claims: Claims,
 ): Standing[] {
   if (result.outcome === "passed") return programs.map(() => PASSED);
-  const { failures = [] } = result.cross;
-  if (
-    result.is_stream_only ||
-    failures.some(({ trouble }) => standingOfFailure(trouble) === UNKNOWN)
-  )
+  if (result.is_stream_only) return programs.map(() => STREAM_ONLY);
+  const { failures = [], differences, baseline } = result.cross;
+  if (failures.some(({ trouble }) => standingOfFailure(trouble) === UNKNOWN))
     return programs.map(() => UNKNOWN);
   const peers = new Peers(result.cross, programs);
+  if (baseline?.is_answer) {
+    return programs.map((name) => {
+      const wrong = differences.find((difference) => difference.name === name);
+      return wrong ? standingOfReport(wrong.report) : peers.standingAgainst(name, []);
+    });
+  }
   const eligible = programs.filter((name) => !peers.failsAlone(name));
 
   const allUnlisted = eligible.filter((name) => !claims.isListed(name));
@@ -192,13 +210,6 @@ class Peers {
       (other) => this.compared.includes(other) && !this.agree(name, other),
     );
     if (differing.length === 0 && !this.failsAlone(name)) return PASSED;
-    const { report } = this.cross.baseline ?? {};
-    if (report !== undefined)
-      return {
-        kind: "failed",
-        fields: firstFieldNames(report),
-        shownFields: shownFieldNames(report),
-      };
     // Either dump can supply the field's name, because a report may show the pair either way round.
     const listFields = (pairs: Cross["first_fields"]) => [
       ...differing.map((other) => fieldsBetween(pairs, other, name)),

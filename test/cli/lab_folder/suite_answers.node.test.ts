@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { runCli, script, temporaryFolder, write } from "../support.ts";
 import { writeLab } from "./input_lab.ts";
@@ -64,6 +65,7 @@ test.each([
   ["", '{"n":2.0,"t":0}', '{"n":2.0,"t":0}', 1],
   ["ignore: [t]", '{"n":1.0,"t":1}', '{"n":1.0,"t":2}', 0],
   ["tolerance: abs=0.1", '{"n":1.05,"t":0}', '{"n":1.08,"t":0}', 0],
+  ["tolerance: abs=0.1", '{"n":1.07,"t":0}', '{"n":0.93,"t":0}', 0],
   ["tolerance: abs=0.1", '{"n":1.05,"t":0}', '{"n":1.12,"t":0}', 1],
 ])("with --cross and %j, %s beside %s exits with %i", async (options, a, b, code) => {
   expect(await cross(numbers(options), [a, b])).toMatchObject({ code });
@@ -72,12 +74,51 @@ test.each([
 test("a shared wrong answer is shown, and listed with its field", async () => {
   const [lab, outputs] = [numbers(), ['{"n":2.0,"t":0}', '{"n":2.0,"t":0}']];
   const { stdout } = await cross(lab, outputs, "--details");
-  expect(stdout).toContain("a and b agree, but their answer is wrong");
+  expect(stdout).toContain("none agrees with the expected answer");
   expect(stdout).toContain("n is 2.0, expected 1.0");
   expect(stdout).not.toContain("recorded");
   const listing = (field: string) => write(temporaryFolder(), "known.txt", `a ${field}\n`);
   expect(await cross(lab, outputs, "--known-failing", listing("n"))).toMatchObject({ code: 0 });
   expect(await cross(lab, outputs, "--known-failing", listing("t"))).toMatchObject({ code: 1 });
+});
+
+const [RIGHT, WRONG_N, WRONG_T] = ['{"n":1.0,"t":0}', '{"n":2.0,"t":0}', '{"n":1.0,"t":5}'];
+
+test.each([
+  [[WRONG_N, RIGHT], "a:a n\n"],
+  [[RIGHT, WRONG_N], "b:a n\n"],
+  [[WRONG_N, WRONG_T], "a:a n\nb:a t\n"],
+])(
+  "with --cross, each of %j is judged by the answer, as in an ordinary exam",
+  async (outputs, entries) => {
+    const lab = numbers();
+    const list = write(temporaryFolder(), "known.txt", "");
+    await cross(lab, outputs, "--known-failing", list, "--update-known-failing");
+    expect(readFileSync(list, "utf8")).toBe(entries);
+    const programs = outputs.flatMap((output) => ["--program", printing(output)]);
+    const plain = await runCli([
+      "exam",
+      "--lab",
+      lab,
+      "--names=a,b",
+      ...programs,
+      "--known-failing",
+      list,
+    ]);
+    expect(plain.code).toBe(0);
+    const { stdout } = await cross(lab, outputs);
+    expect(stdout).toContain("n is 2.0, expected 1.0");
+    expect(stdout).not.toMatch(/expected (2\.0|5)/);
+  },
+);
+
+test("with --cross, a listed program that gives the answer refutes its entry", async () => {
+  const list = write(temporaryFolder(), "known.txt", "a:a\nb:a\n");
+  const { code, stdout } = await cross(numbers(), [RIGHT, WRONG_N], "--known-failing", list);
+  expect([code, stdout]).toEqual([
+    1,
+    expect.stringContaining("a is listed as known to fail, but passes"),
+  ]);
 });
 
 test("with --cross, a recording decides nothing", async () => {

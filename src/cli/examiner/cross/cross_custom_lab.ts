@@ -98,14 +98,14 @@ export function folderCrossLab(context: CustomLabContext): CrossLab<FolderCase> 
       if (recorded === null) return undefined;
       const { dump, digests } = recorded;
       const agreeing: string[] = [];
-      let firstWrong: Report | undefined;
+      const mismatches = new Map<string, Report>();
       for (const output of outputs) {
         const step =
           digests && output.digests && (await firstDifferentStep(digests, output.digests, false));
         if (typeof step === "number") continue;
         const wrong = await findMismatch(context, customCase, dump, output);
         if (wrong === undefined) agreeing.push(output.name);
-        firstWrong ??= wrong;
+        else mismatches.set(output.name, wrong);
       }
       const outcome = outputs.every(({ verdict }) => verdict.outcome !== "passed")
         ? "trouble"
@@ -121,7 +121,7 @@ export function folderCrossLab(context: CustomLabContext): CrossLab<FolderCase> 
         sha256: dump.sha256,
         agreeing,
         ...(customCase.sha256 === dump.sha256 && { is_listed: true }),
-        ...(customCase.expected && { is_answer: true, ...(firstWrong && { report: firstWrong }) }),
+        ...(customCase.expected && { is_answer: true, mismatches }),
         ...(dump.isHash && { is_hash: true }),
       };
     },

@@ -1,8 +1,8 @@
 import type { CustomCase } from "../../../custom_labs/cases/read_cases.ts";
 import { chooseFileName } from "../../../custom_labs/printed_files.ts";
-import type { DecidedPeer, PeerOutputs } from "../../../exam/cross/decide_cross.ts";
+import type { Baseline, DecidedPeer, PeerOutputs } from "../../../exam/cross/decide_cross.ts";
 import type { PairDifference } from "../../../exam/cross/group_outputs.ts";
-import type { Case, Cross, Exam, GroupDifference, WrongPort } from "../../../exam/exam.ts";
+import type { Case, Exam, GroupDifference, WrongPort } from "../../../exam/exam.ts";
 import type { Capabilities } from "../../../exam/executions/capabilities.ts";
 import type { ShownFields } from "../../../exam/executions/case_sides.ts";
 import type { CaseOutputs } from "../../../exam/executions/outputs.ts";
@@ -57,7 +57,7 @@ export interface CrossLab<TCase> extends AbsentCases {
   /** Compares two final states. Returns null if they match, apart from tolerated differences. */
   compare(testCase: TCase, a: ProgramOutput, b: ProgramOutput): Promise<PairDifference | null>;
   /** Which programs match the lab's own dump and digests, if it has them. */
-  baselineOf(testCase: TCase, outputs: readonly ProgramOutput[]): Promise<Cross["baseline"]>;
+  baselineOf(testCase: TCase, outputs: readonly ProgramOutput[]): Promise<Baseline | undefined>;
   /** Whether a case dumps a follower that the lab's events don't describe. */
   dumpsFollower?(testCase: TCase): boolean | undefined;
   /** Absent in a custom lab, which has no invariants. */

@@ -33,18 +33,20 @@ export function findBrokenProgram(
 function hasPassed(result: Case, program: string): boolean {
   const { outcome, cross } = result;
   if (cross === undefined) return outcome === "passed" || result.report?.verdict === "match";
+  if (cross.baseline?.is_answer) return cross.baseline.agreeing.includes(program);
   const agrees = cross.groups.some((group) => group.length > 1 && group.includes(program));
   return agrees && outputIn(result, program) !== null;
 }
 
-/** The hashes of a program's output and the expected one. With --cross, the others' stand in. */
+/** The hashes of a program's output and the expected one. With --cross, the others' may stand in. */
 function outputIn({ report, cross }: Case, program: string) {
   if (cross === undefined)
     return report && { actual: report.actual.sha256, expected: report.expected.sha256 };
-  const { outputs = [] } = cross;
+  const { outputs = [], baseline } = cross;
   const output = outputs.find(({ name }) => name === program);
   const others = outputs.filter((other) => other !== output).map(({ sha256 }) => sha256);
-  return output ? { actual: output.sha256, expected: others.join() } : null;
+  const expected = baseline?.is_answer ? baseline.sha256 : others.join();
+  return output ? { actual: output.sha256, expected } : null;
 }
 
 function describeTrouble(result: Case | undefined, program: string): string[] {

@@ -231,6 +231,13 @@ export class KnownFailing {
     return list;
   }
 
+  /** Returns a list of only the lines that {@link update} would add. */
+  findAdditions(rows: readonly ResultRow[], others: readonly string[]): KnownFailing {
+    const old = new Set(this.lines.map(({ text }) => text));
+    const lines = this.update(rows, others).lines.map(({ text }) => text);
+    return this.withText(lines.filter((text) => !old.has(text)).join("\n"));
+  }
+
   private formatMissingEntries(row: ResultRow): string[] {
     const { name, standings } = this.standingsOf(row, true);
     return standings.flatMap((standing, program) => {
@@ -291,6 +298,7 @@ export class KnownFailing {
             .map((index) => ({
               program: this.programs[index] ?? null,
               field: correctField(entry, standingOfProgram(index)),
+              isStreamOnly: standingOfProgram(index).isStreamOnly,
             }));
           return failures.length === 0 && own.length < programs.length ? [] : { name, failures };
         }),
@@ -302,7 +310,10 @@ export class KnownFailing {
     );
     if (isRight) return [text];
     return [
-      ...failing.flatMap(({ name, failures }) => {
+      ...failing.flatMap(({ name, failures: all }) => {
+        // A failure that depends on earlier cases may keep its entry, but gets no new one.
+        const failures = all.filter(({ isStreamOnly }) => !isStreamOnly);
+        if (failures.length === 0) return [];
         const [shared = null, ...more] = new Set(failures.map((failure) => failure.field));
         if (prefix === null && more.length === 0)
           return this.formatEntry(null, name, shared, comment);
