@@ -1,4 +1,5 @@
 import { joinList } from "../../base/text/lists.ts";
+import { finished } from "../../base/work.ts";
 import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
 import { type CustomLab, readGoldenDump } from "../../custom_labs/custom_lab.ts";
 import { CONFIG_FILE, LabFileError } from "../../custom_labs/lab_files.ts";
@@ -7,6 +8,7 @@ import type { CompareSettings } from "../../files/diff/files_findings.ts";
 import { FORMS, LimitReached } from "../../files/diff/format_diff.ts";
 import { ignoredNames } from "../../files/formats/kaitai/naming/ignored_fields.ts";
 import { compareLabDumps, settingsForCase } from "./check_custom.ts";
+import { pairFolderFiles } from "./compare_folder_dumps.ts";
 import { leavesValuesOut } from "./lab_settings.ts";
 
 /** Refuses a lab whose options leave nothing to compare, because any program would pass it. */
@@ -41,10 +43,17 @@ export async function requireComparedValues(
     let isKnown = false;
     for (const read of readers) {
       const dump = await read(testCase);
-      isKnown ||= dump !== null;
-      if (dump === null || isEmpty(dump)) continue;
-      if (!(await isAllIgnored(lab, dump, settingsForCase(settings, testCase)))) return;
-      hasIgnoredOutput = true;
+      if (dump === null) continue;
+      isKnown = true;
+      for (const [bytes, inFile] of splitIntoFiles(
+        lab,
+        dump,
+        settingsForCase(settings, testCase),
+      )) {
+        if (inFile !== null && isEmpty(bytes)) continue;
+        if (inFile !== null && !(await isAllIgnored(lab, bytes, inFile))) return;
+        hasIgnoredOutput = true;
+      }
     }
     if (!isKnown) return;
   }
@@ -52,6 +61,16 @@ export async function requireComparedValues(
   throw new LabFileError(
     `${CONFIG_FILE}: every value of every output is left out by ${describeOptions(lab, settings)}, so any program would pass. Leave out only the fields that may differ`,
   );
+}
+
+/** A folder's files, or else the whole dump. A file's settings are null if it is left out. */
+function splitIntoFiles(
+  { layout }: CustomLab,
+  dump: Uint8Array,
+  settings: CompareSettings,
+): [Uint8Array, CompareSettings | null][] {
+  const files = layout === null ? finished(pairFolderFiles([dump, dump], settings)) : null;
+  return files?.map((file) => [file.sides[0] as Uint8Array, file.settings]) ?? [[dump, settings]];
 }
 
 /** `{}` is the answer to `expected: []`. */

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { serveLabFolders } from "../../../src/cli/lab_folder/open_folder.ts";
-import { runCli, write } from "../support.ts";
+import { runCli, script, temporaryFolder, write } from "../support.ts";
 import { type Files, writeLab } from "./input_lab.ts";
 
 /** Tests that a lab is refused if its options leave nothing to compare, and only then. */
@@ -62,6 +62,19 @@ test("fields that the layout ignores count too", async () => {
   expect((await exam("ignore: [b]")).stderr).toContain(
     `${REFUSAL} ignore: [b] and the layout's -assay-ignore: [a],`,
   );
+});
+
+test.each([
+  ["[a.jsonl, b.json]", 2],
+  ["[line, error]", 2],
+  ["[a.jsonl]", 0],
+  ["[line]", 0],
+])("recording a folder with ignore: %s exits with %i", async (names, code) => {
+  const lab = unrecorded(`ignore: ${names}`, TRACE);
+  const body = `mkdir -p "$1"; cat >"$1/a.jsonl"; echo '${ERROR}' >"$1/b.json"`;
+  const program = `${script(temporaryFolder(), "p.sh", body)} {dump}`;
+  const { stderr, ...result } = await runCli(["record", "--lab", lab, "--program", program]);
+  expect([result.code, stderr.includes(REFUSAL)]).toEqual([code, code === 2]);
 });
 
 test("an option on the command line is named as such", async () => {
