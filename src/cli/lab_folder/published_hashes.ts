@@ -1,12 +1,13 @@
 import { allOf } from "../../base/text/plural.ts";
 import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
+import { LAYOUT_FILE } from "../../custom_labs/lab_files.ts";
 import { knownScenario } from "../../diagnose/served/case_parameters.ts";
 import type { LabWithSource } from "../../diagnose/served/lab_source.ts";
 import type { Recording } from "./recording.ts";
 
 /** Compares the recording of an exported lab with the published hashes of its built-in lab. */
 export function notesOnPublishedHashes(
-  { source }: LabWithSource,
+  { source, manifest, layout }: LabWithSource,
   cases: readonly CustomCase[],
   recordings: readonly Recording[],
 ): string[] {
@@ -25,12 +26,18 @@ export function notesOnPublishedHashes(
       ? [`the program matches ${allOf(total, "published hashes")} of ${lab.id}`]
       : [];
   }
-  const isStored = other.some(({ recording }) => recording.kind !== "changed");
+  const stored = other.filter(({ recording }) => recording.kind !== "changed");
+  const isReplaced = stored.some(
+    ({ name, recording }) => recording.sha256 !== manifest?.cases.get(name)?.sha256,
+  );
   return [
-    `${isStored ? "this recording changes" : "--update would change"} ${other.length} of the ${total} published hashes of ${lab.id}. Programs that match them will fail this lab. Unless you changed the specification on purpose, fix the program and record again`,
+    `${stored.length > 0 ? "this recording changes" : "--update would change"} ${other.length} of the ${total} published hashes of ${lab.id}. Programs that match them will fail this lab. Unless you changed the specification on purpose, fix the program and record again`,
     ...other.map(
       ({ name, published, recording }) =>
         `${name}: the hash is ${recording.sha256}, but the published one is ${published}`,
     ),
+    ...(isReplaced && layout !== null
+      ? [`the hints in ${LAYOUT_FILE} may describe the old rules; edit those that you changed`]
+      : []),
   ];
 }

@@ -23,6 +23,7 @@ import { notesOnPublishedHashes } from "./published_hashes.ts";
 import { type RecordingRun, recordCase } from "./record_case.ts";
 import { type Recorder, type Recording, type RunningRecorder, refusalOf } from "./recording.ts";
 import type { Rename } from "./renamed_cases.ts";
+import { withReplacedHash } from "./replaced_hash.ts";
 import { RunTurns } from "./run_turns.ts";
 import { updateCommand } from "./update_command.ts";
 
@@ -61,11 +62,11 @@ async function runAndStore(
   const { outputs } = decided;
   // A conversion takes precedence over any other failure, which it may have caused.
   const recordings = decided.recordings.map((recording, i) => conversions[i] ?? recording);
-  const changes = recordings.flatMap(
-    (recording) => ("change" in recording && recording.change) || [],
-  );
   // Identify the built-in source lab before storing, since only the old dumps may reveal it.
   const lab = await withSource(golden.lab, REGISTRY);
+  const changes = recordings
+    .flatMap((recording) => ("change" in recording && recording.change) || [])
+    .map((change) => withReplacedHash(lab, change));
   const isSettled = cases.every(
     (testCase, i) => !disputed.has(testCase) || "change" in (recordings[i] as Recording),
   );
