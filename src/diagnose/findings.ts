@@ -68,12 +68,11 @@ export type FindingEvidence =
     }
   /** The bug reproduces one failing run of `steps` steps, but not all other failures. */
   | { readonly kind: "one-run"; readonly steps: number }
-  /** The bug reproduces the hashes of the published `scenarios`, except those in `missed`. */
+  /** The bug reproduces the hashes of the published `scenarios`. */
   | {
       readonly kind: "published";
       readonly scenarios: number;
       readonly wrong_scenarios: number;
-      readonly missed: readonly string[];
     }
   | { readonly kind: "partial"; readonly explanation: PartialMatch }
   /** The differences have a pattern. */

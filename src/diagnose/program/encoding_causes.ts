@@ -36,7 +36,6 @@ export async function findEncodingCauses(
     kind: "published",
     scenarios: hashes.size,
     wrong_scenarios: wrong.length,
-    missed: [],
   } as const;
   const observedIds = new Set([...hashes.keys()].flatMap(({ listed }) => listed?.id ?? []));
   return findingsOfClasses(lab, groupHypotheses(candidates), "reproduces", support, observedIds);

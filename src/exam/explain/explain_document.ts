@@ -134,7 +134,7 @@ function firstWrongDocument({
  */
 function isExplanation(finding: Finding): boolean {
   const { support } = finding;
-  return isReproducing(finding) || (support.kind === "published" && support.missed.length === 0);
+  return isReproducing(finding) || support.kind === "published";
 }
 
 /** The single bugs and mutations that explain the program, followed by the combinations that do. */

@@ -1,5 +1,4 @@
 import { hexOffset } from "../../base/hex.ts";
-import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
 import { withoutFullStop } from "../../base/text/sentences.ts";
 import type { SearchPart, SkippedSearch, SkipReason } from "../../diagnose/dump/budget.ts";
@@ -72,9 +71,7 @@ export function findingDocument(lab: Lab, finding: Finding, program?: string): F
     ...describeFinding(lab, finding, program),
     evidence: isSimilar ? SIMILAR_BUG_EVIDENCE : describeSupport(lab, support),
     gives: reproducedExtent(support),
-    ...(support.kind === "published" && {
-      gives_published: support.missed.length === 0 ? "all" : "most",
-    }),
+    ...(support.kind === "published" && { gives_published: "all" }),
     ...(detail_fields.length > 0 && { detail_fields }),
     ...(finding.isWeak && { is_weak: true }),
     runbook: support.kind === "runbook" ? support.row.id : null,
@@ -360,9 +357,7 @@ function describeSupport(lab: Lab, support: FindingEvidence): string {
     case "one-run":
       return `reproduces your output in a failing run of ${plural(support.steps, lab.step_name)}. It doesn't reproduce every run`;
     case "published":
-      return support.missed.length === 0
-        ? `reproduces your hashes in the ${plural(support.scenarios, "published scenario")}, ${describeFailures(support.wrong_scenarios, support.scenarios)}`
-        : `reproduces your hashes in all published scenarios except ${joinList(support.missed)}`;
+      return `reproduces your hashes in the ${plural(support.scenarios, "published scenario")}, ${describeFailures(support.wrong_scenarios, support.scenarios)}`;
     case "partial":
       return describeExplanation(support.explanation);
     case "shape":
