@@ -10,7 +10,6 @@ import {
 import { visibleCommand } from "../../report/text_parts/visible.ts";
 import { isDigestsFailure } from "../case_facts.ts";
 import type { Case, Exam } from "../exam.ts";
-import { departsFromCourse } from "../verdict/score.ts";
 
 /**
  * Lists the flags to require when rerunning one case. Without the other cases to show that the
@@ -27,7 +26,7 @@ export function requiredInRerun(
   const optional =
     folder && !compared?.hash ? (["digests"] as const) : (["dump", "digests"] as const);
   const isNeeded = (name: "dump" | "digests") =>
-    compared?.[name] || (name === "digests" && departsFromCourse(score));
+    compared?.[name] || (name === "digests" && score !== null);
   const declined = optional.filter((name) => name === wrong && isNeeded(name));
   return [...new Set([...required, ...declined.map((name) => `--${name}`)])];
 }

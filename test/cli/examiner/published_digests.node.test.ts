@@ -33,6 +33,7 @@ test.each([
   ["zab", ["--scenario", "D"]],
   ["raft", ["--scenario", "D"]],
   ["paxos", ["--scenario", "D"]],
+  ["kv", ["--scenario", "B"]],
 ])("the published suite of %s neither runs nor suggests --digests: %j", async (lab, more) => {
   const { program, ranDigests } = withOtherDigests(`${lab} none`);
   const { code, stdout } = await exam(lab, program, ...more);
@@ -43,7 +44,7 @@ test.each([
 test.each([
   ["zab", ["--scenario", "D", "--require", "digests"]],
   ["zab", ["--scenario", "D", "--suite", "thorough"]],
-  ["kv", ["--scenario", "B"]],
+  ["kv", ["--scenario", "B", "--require", "digests"]],
 ])("wrong digests fail %s with %j", async (lab, more) => {
   const { code, stdout } = await exam(lab, withOtherDigests(`${lab} none`).program, ...more);
   expect([code, stdout]).toEqual([1, expect.stringContaining("only the digests differ")]);

@@ -8,6 +8,7 @@ import { AUTO, examineStore } from "../store_job.ts";
 
 const BOTH = ["replica", "stop"];
 const OTHER_CUT = { cut: [1, 2], cutDivisor: 3 };
+const WITH_DIGESTS = { require: ["digests"] };
 const EXCUSES = /may be correct|course may differ|without/i;
 const BASIC = kv.suites.find(({ id }) => id === "basic");
 const SHORT_PARTITION = { ...BASIC, scenarios: BASIC.scenarios.filter(({ id }) => id === "B04") };
@@ -95,14 +96,17 @@ describe("a wrong store", () => {
   );
 
   integrationRows(2, [
-    [["replica"], AUTO, "follower"],
-    [["digests"], SHORT_PARTITION, "digests"],
-    [["digests"], kv.suites[0], "digests"],
-  ])("that supports only %j is caught if its bug outlasts the heal", async (has, suite, kind) => {
-    const { exam, log } = await examine({ has, slip: "the states are merged" }, suite);
-    expect(exam.conclusion.catch_up.kind).toBe(kind);
-    expect(log).not.toMatch(EXCUSES);
-  });
+    [["replica"], AUTO, "follower", {}],
+    [["digests"], SHORT_PARTITION, "digests", {}],
+    [["digests"], kv.suites[0], "digests", WITH_DIGESTS],
+  ])(
+    "that supports only %j is caught if its bug outlasts the heal",
+    async (has, suite, kind, options) => {
+      const { exam, log } = await examine({ has, slip: "the states are merged" }, suite, options);
+      expect(exam.conclusion.catch_up.kind).toBe(kind);
+      expect(log).not.toMatch(EXCUSES);
+    },
+  );
 
   integrationRows(3, [
     ["proposals stop at a quorum", BOTH, "laterAdvice"],
@@ -162,7 +166,11 @@ describe("a wrong store", () => {
 test("a store whose digests differ only by cutting off other replicas gets the course caveat", {
   tags: "integration",
 }, async () => {
-  const { exam, log } = await examine({ has: ["digests"], ...OTHER_CUT }, kv.suites[0]);
+  const { exam, log } = await examine(
+    { has: ["digests"], ...OTHER_CUT },
+    kv.suites[0],
+    WITH_DIGESTS,
+  );
   expect(exam.conclusion.catch_up).toBeUndefined();
   expect(log).toContain("may be correct if you followed the course");
 });
