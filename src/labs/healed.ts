@@ -17,6 +17,12 @@ export function isHealedFollower(state: State): boolean {
   return (healBefore(state)?.follower ?? null) !== null;
 }
 
+/** Whether the dump is a follower's after a heal that may have had to bring it up to date. */
+export function mayHaveCaughtUp(state: State): boolean {
+  const heal = healBefore(state);
+  return heal !== null && heal.follower !== null && (heal.isCutOff || heal.isCutOpen);
+}
+
 /**
  * Sorts runs without a cut first, starting with those that use none of Assay's flags. If one of
  * those fails, neither the heal nor the handling of those flags can be the cause.

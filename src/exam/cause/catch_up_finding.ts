@@ -46,8 +46,15 @@ export function findCatchUpMistake(
     catchUp.healOf(report.parameters) === null;
   if (cases.some(failsWithoutHeal)) return null;
   const healed = listHealedCases(catchUp, cases);
-  // Prefer runs that stop at the heal (fewest suspects), then early heals (easiest to read).
-  healed.sort((a, b) => Number(b.stops) - Number(a.stops) || a.step - b.step);
+  if (findUncutFollower(catchUp, healed) !== undefined) return null;
+  // Prefer runs that stop at the heal (fewest suspects), then followers that were cut off, then
+  // early heals (easiest to read).
+  healed.sort(
+    (a, b) =>
+      Number(b.stops) - Number(a.stops) ||
+      Number(b.isCutOff) - Number(a.isCutOff) ||
+      a.step - b.step,
+  );
   return (
     findWrongStop(lab, catchUp, healed) ??
     findWrongFollower(lab, catchUp, healed) ??
@@ -94,7 +101,26 @@ export function areOnlyFollowersWrong(lab: Lab, cases: readonly ComparedCase[]):
   return countWays(reports.length) >= MIN_ODDS * countWays(reports.length - leaders.length);
 }
 
-/** Returns a finding if only followers are wrong, and one of them in a run that has no cut. */
+/**
+ * Finds a wrong follower that was never cut off, so that the heal isn't at fault. A program may
+ * choose its own default cut, so that takes more wrong followers than any such cut holds. Finds
+ * none if a follower that was cut off is wrong right after the heal too.
+ */
+function findUncutFollower(
+  { maxCut }: CatchUp,
+  healed: readonly HealedCase[],
+): HealedCase | undefined {
+  const wrong = healed.filter(({ follower, isWrong }) => follower !== null && isWrong);
+  if (wrong.some(({ isCutOff, stops }) => isCutOff && stops)) return undefined;
+  const inOpenCuts = new Set(
+    wrong.flatMap(({ isCutOpen, follower }) => (isCutOpen ? follower : [])),
+  );
+  return wrong.find(
+    ({ isCutOff, isCutOpen }) => !isCutOff && (!isCutOpen || inOpenCuts.size > maxCut),
+  );
+}
+
+/** Returns a finding if only followers are wrong, including one that was never cut off. */
 export function findReplicationMistake(
   lab: Lab,
   cases: readonly ComparedCase[],
@@ -104,7 +130,10 @@ export function findReplicationMistake(
   const uncut = cases.filter(
     ({ report }) => report && report.verdict !== "match" && !catchUp.hasCut(report.parameters),
   );
-  const example = uncut.find(({ is_example }) => is_example) ?? uncut[0];
+  const example =
+    uncut.find(({ is_example }) => is_example) ??
+    uncut[0] ??
+    findUncutFollower(catchUp, listHealedCases(catchUp, cases));
   if (example === undefined) return null;
   return {
     case: example.name,

@@ -1,6 +1,6 @@
 import type { CatchUp } from "../parts/catch_up.ts";
 import { LEADER } from "./cluster.ts";
-import { type KvParameters, REPLICAS } from "./parameters.ts";
+import { declaration, type KvParameters, REPLICAS } from "./parameters.ts";
 
 type Numbers = Pick<KvParameters, "ops" | "replica" | "stop"> & {
   readonly cut: readonly number[] | null;
@@ -12,6 +12,7 @@ type Numbers = Pick<KvParameters, "ops" | "replica" | "stop"> & {
 export const catchUp: CatchUp = {
   procedure: "heal()",
   parameters: { replica: "replica", stop: "stop", cut: ["cut", "cut_from", "cut_until"] },
+  maxCut: (REPLICAS - 1) / 2,
   progress: "commit_index",
   bugs: ["heal-forgotten", "heal-live-log", "heal-aliased-log", "gap-refused"],
   advice:
@@ -30,10 +31,12 @@ export const catchUp: CatchUp = {
   hasCut: ({ workload }) => workload === "partition",
   dumpsFollower: ({ replica }) => replica !== LEADER,
   healOf(parameters) {
-    const { ops, cut_until, replica, stop } = parameters as Numbers;
-    if (cut_until === null || cut_until >= ops) return null;
+    const { ops, cut, cut_until, replica, stop } = parameters as Numbers;
+    if (cut === null || cut_until === null || cut_until >= ops) return null;
     const follower = replica === LEADER ? null : replica;
-    return { step: cut_until, follower, stops: stop === "heal" };
+    const isCutOff = cut.includes(replica) || cut.includes(LEADER);
+    const isCutOpen = cut.join() === declaration.cut.default;
+    return { step: cut_until, follower, stops: stop === "heal", isCutOff, isCutOpen };
   },
   outputsWithLag(parameters) {
     const { ops, cut, cut_from, cut_until, replica } = parameters as Numbers;

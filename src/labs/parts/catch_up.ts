@@ -8,6 +8,8 @@ export interface CatchUp {
     readonly stop: string;
     readonly cut: readonly string[];
   };
+  /** The most followers that a program may cut off by default, which leaves the leader a quorum. */
+  readonly maxCut: number;
   /** The field that shows how far a replica has got, such as `commit_index`. */
   readonly progress: string;
   /** The ids of the known catch-up bugs, which affect only followers. */
@@ -43,6 +45,10 @@ export interface Heal {
   readonly follower: number | null;
   /** Whether the run stops right after the heal. */
   readonly stops: boolean;
+  /** Whether the parameters cut off the dumped replica or its leader. */
+  readonly isCutOff: boolean;
+  /** Whether the run has the default cut. The course lets a program choose other followers. */
+  readonly isCutOpen: boolean;
 }
 
 /** The id of the runbook row for a follower that hasn't converged. */

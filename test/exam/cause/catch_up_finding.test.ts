@@ -59,3 +59,23 @@ test.each([
 ])("whether replication is blamed if %s", (_, cases, isBlamed) => {
   expect(findReplicationMistake(kv, cases) !== null).toBe(isBlamed);
 });
+
+const LEADER = healedCase("leader", "--ops 12", "match");
+const wrongAtHeal = (replica: number, cut = "") =>
+  healedCase(`${replica}`, `--ops 12 --replica ${replica} --stop heal${cut}`, "mismatch");
+const wrongAtEnd = (replica: number, cut = "") =>
+  healedCase(`${replica}-end`, `--ops 12 --replica ${replica}${cut}`, "mismatch");
+
+test.each([
+  ["a follower outside the given cut", [wrongAtEnd(2, " --cut 1")], null],
+  ["more followers than a cut holds", [wrongAtHeal(1), wrongAtHeal(2), wrongAtEnd(3)], null],
+  ["a follower in the given cut", [wrongAtEnd(1, " --cut 1")], "kv/1-end"],
+  ["a follower whose leader was cut off", [wrongAtEnd(2, " --cut 0")], "kv/2-end"],
+  ["followers that a port may cut off itself", [wrongAtHeal(1), wrongAtHeal(2)], "kv/1"],
+  ["all followers right after the heal", [1, 2, 3, 4].map((id) => wrongAtHeal(id)), "kv/3"],
+])("heal() or else replication is blamed for %s", (_, wrong, healCase) => {
+  const leaders = [LEADER, healedCase("other", "--ops 12 --cut 1", "match")];
+  const cases = [...leaders, healedCase("cut", "--ops 12 --cut 0", "match"), ...wrong];
+  expect(findCatchUpMistake(kv, cases)?.case ?? null).toBe(healCase);
+  expect(findReplicationMistake(kv, cases) !== null).toBe(healCase === null);
+});
