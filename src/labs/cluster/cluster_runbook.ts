@@ -1,3 +1,5 @@
+import { isObject } from "../../base/text/input_text.ts";
+import type { DumpObject } from "../../dumps/layout/read_dump.ts";
 import type { DivergenceSite, RunbookRow } from "../lab.ts";
 import { EXTRA_BYTES, endsWithNewline } from "../parts/runbook.ts";
 
@@ -28,6 +30,28 @@ export function tooManyElections(
   isInField: (place: DivergenceSite) => boolean,
 ): NonNullable<RunbookRow["exception"]> {
   return { advice, matches: (place) => isInField(place) && excess(place) > 0 };
+}
+
+/** A leader's role in every lab's dump. */
+export const LEADER_ROLE = 2;
+
+/** Replaces a row's advice if `field` is correct in every leader, so only followers are wrong. */
+export function onlyInFollowers(
+  field: string,
+  advice: string,
+): NonNullable<RunbookRow["exception"]> {
+  const formatValue = (value: unknown) => (isObject(value) ? Object.values(value) : value);
+  const listLeaders = ({ nodes }: DumpObject) =>
+    (nodes as readonly DumpObject[])
+      .filter(({ role }) => role === LEADER_ROLE)
+      .map((node) => `${node["id"]}: ${formatValue(node[field])}`)
+      .join();
+  const matches = ({ readDumps }: DivergenceSite) => {
+    const dumps = readDumps?.();
+    const leaders = dumps ? listLeaders(dumps.expected) : "";
+    return !!dumps && leaders !== "" && leaders === listLeaders(dumps.actual);
+  };
+  return { advice: `The leader's ${field} is correct. ${advice}`, matches };
 }
 
 /** The row for a wrong node count. `source` varies: the course publishes it for only one lab. */

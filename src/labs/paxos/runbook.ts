@@ -1,6 +1,7 @@
 import {
   CHECK_TIMING_FIRST,
   excess,
+  LEADER_ROLE,
   matchKinds,
   nodeCountRow,
   nodeIdRow,
@@ -10,8 +11,7 @@ import {
 import type { RunbookRow } from "../lab.ts";
 import { sharedRows } from "../parts/runbook.ts";
 
-const LEADER = 2;
-const isLeader = (bytes: Uint8Array): boolean => bytes.length === 1 && bytes[0] === LEADER;
+const isLeader = (bytes: Uint8Array): boolean => bytes.length === 1 && bytes[0] === LEADER_ROLE;
 
 const ROUNDS = matchKinds("nodes[].promised.round", "nodes[].my_ballot.round");
 /** A round that is off by at most this much suggests that an election was mistimed. */

@@ -3,6 +3,7 @@ import {
   matchKinds,
   nodeCountRow,
   nodeIdRow,
+  onlyInFollowers,
   trailingBytesRow,
 } from "../cluster/cluster_runbook.ts";
 import type { RunbookRow } from "../lab.ts";
@@ -57,6 +58,10 @@ export const runbook: readonly RunbookRow[] = [
       "After propose and each successful reply, advance_commit commits up to the last current-term entry that a majority (counting the leader) has. Followers learn of it from the next AppendEntries, even an empty one. If the logs are wrong too, start with the schedule, how the loop finds the leader, and replication.",
     source: "assay",
     matches: matchKinds("nodes[].commit_index"),
+    exception: onlyInFollowers(
+      "commit_index",
+      "Followers learn of it from the next AppendEntries, even an empty one. Check that it is sent, delivered and applied. If their logs are wrong too, start with replication.",
+    ),
   },
   {
     id: "log_len",

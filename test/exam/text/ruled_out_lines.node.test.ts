@@ -102,7 +102,7 @@ describe("the runbook's advice for one dump", () => {
     );
   test.each([
     ["is withheld beside a cause from another row", kv, (run) => simulate(run).with(25, 1), false],
-    ["is withheld beside a broken invariant", zab, samePayloads, false],
+    ["stays beside a broken invariant", zab, samePayloads, true],
     ["stays beside a cause from its own row", kv, withBug("del-ignored"), true],
     ["stays if that cause explains a broken invariant", zab, withBug("nodes-descending"), true],
     ["stays if it is the course's", zab, (run) => simulate(run).with(0x25, 9), true],

@@ -6,6 +6,7 @@ import { REPORT_FORMATS } from "../../../src/exam/formats/formats.ts";
 import { examOfReport } from "../../../src/exam/verdict/exam_of.ts";
 import { scenarioById, scenarioOfFlags } from "../../../src/labs/define.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
+import { raft } from "../../../src/labs/raft/index.ts";
 import { REGISTRY } from "../../../src/labs/registry.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
 import { renderText } from "../../../src/report/text.ts";
@@ -27,6 +28,27 @@ function examOf(report) {
 test("a wrong zxid counter gets the value to reset it to", async () => {
   const report = await check(scenarioById(zab, "A"), (dump) => dump.fill(6, 0x1d, 0x1e));
   expect(renderText(report)).toMatch(/runbook .*reset its counter to 0.* has counter 1/);
+});
+
+/** The offsets of each node's last_committed.counter in scenario A, whose leader is node 2. */
+const COMMITTED = [0x25, 0x9b, 0x111];
+
+test.each([
+  ["only followers lag", COMMITTED.slice(0, 2), /runbook .*leader's last_committed is correct/],
+  ["the leader lags too", COMMITTED, /runbook .*Check the quorum/],
+])("the advice on last_committed fits if %s", async (_, offsets, advice) => {
+  const report = await check(scenarioById(zab, "A"), (dump) => {
+    for (const offset of offsets) dump[offset] = 4;
+    return dump;
+  });
+  expect(report.first_divergence.field).toBe("nodes[0].last_committed.counter");
+  expect(renderText(report)).toMatch(advice);
+});
+
+test("if only a Raft follower's commit_index lags, the advice omits the leader's rule", async () => {
+  const report = await check(scenarioById(raft, "A"), (dump) => dump.fill(1, 0x21, 0x22));
+  expect(report.first_divergence.field).toBe("nodes[0].commit_index");
+  expect(renderText(report)).toMatch(/runbook .*leader's commit_index is correct/);
 });
 
 test("if only the leader differs, a report and an exam mention the order of a broadcast", async () => {
