@@ -6,6 +6,12 @@ import type { Case, Exam, Outcome } from "./exam.ts";
 /** The limit for a quoted name, in UTF-16 units. JSON reports aren't truncated. */
 const NAME_LENGTH = 200;
 
+/**
+ * Above this many cases, a table omits those that passed. Also limits the full reports under
+ * --details.
+ */
+export const LISTED_CASES = 50;
+
 export function formatName(name: string): string {
   return visible(shorten(name, NAME_LENGTH));
 }

@@ -19,7 +19,10 @@ export function withReplacedHash(lab: LabWithSource, change: CaseChange): CaseCh
  * Whether only Assay's specification gave this hash, so that the team's ports may never have had
  * it. `assay record` stores `rules`, and `assay export` doesn't.
  */
-function isOnlyExported({ source }: LabWithSource, { flags, sha256, rules }: ManifestCase): boolean {
+function isOnlyExported(
+  { source }: LabWithSource,
+  { flags, sha256, rules }: ManifestCase,
+): boolean {
   if (source === null || rules !== undefined) return false;
   return knownScenario(source.lab, flags)?.published?.sha256 !== sha256;
 }

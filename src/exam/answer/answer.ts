@@ -57,6 +57,17 @@ export interface Answer {
   /** The course's errata; null if not even --details lists them. */
   readonly errata: { readonly lines: readonly string[]; readonly isDetail: boolean } | null;
   readonly next: readonly Block[];
+  /** The groups that this program belongs to; all groups in a cross exam. */
+  readonly sharedChanges?: readonly SharedChange[];
+  /** Says how to record an intended change, if no other program shares a wrong published hash. */
+  readonly changeNote?: Block;
+}
+
+/** Programs that have the same hash in every published case, and fail some of those cases. */
+export interface SharedChange {
+  readonly names: readonly string[];
+  /** Says that they share either a bug or an intended change. */
+  readonly block: Block;
 }
 
 export interface CaseRow extends SummarizedCase {

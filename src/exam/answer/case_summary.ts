@@ -8,6 +8,7 @@ import {
   offsetInFiles,
   stepNameOf,
 } from "../../report/dump/verdict_text.ts";
+import { isPreviousRecording } from "../../report/files/custom_lab.ts";
 import {
   EMPTY_SUMMARY,
   type ReportSummary,
@@ -74,10 +75,11 @@ export function reportInOneLine(submitted: Report, summary = summarizeReport(sub
   const cause = causeSuffix(summary.causes, summary.isAmbiguous);
   if (first === null) return `${verdict}: ${describeWithoutPlace(report)}${cause}`;
   const leadsWithDamage = report.files?.damage && summary.causes[0]?.kind === "transport";
+  const needsCause = leadsWithDamage || isPreviousRecording(report);
   const wrong =
     report.files === undefined
       ? `${first.field}${describeMismatch(report)}${cause}`
-      : describeFilesDivergence(report, first) + (leadsWithDamage ? cause : "");
+      : describeFilesDivergence(report, first) + (needsCause ? cause : "");
   const guessed = report.guess ? " in a guessed scenario" : "";
   return `${verdict}${guessed} at ${describeOffset(offsetInFiles(report, first))}, ${wrong}`;
 }

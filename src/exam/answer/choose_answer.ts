@@ -26,6 +26,7 @@ import { chooseCrossAnswer } from "./choose_cross.ts";
 import { chooseErrata } from "./choose_errata.ts";
 import { collectCourseFacts, findDecidingHarm } from "./exam_course_facts.ts";
 import { collectFindings } from "./exam_findings.ts";
+import { withIntendedChange } from "./intended_change.ts";
 import { withLeaderStep } from "./leader_step.ts";
 import { chooseLead, hasPart } from "./leads.ts";
 import { suggestAfterExam } from "./next_after_exam.ts";
@@ -37,10 +38,11 @@ import type { Programs } from "./programs_exam.ts";
  * `programs` lists all programs if several were examined.
  */
 export function chooseAnswer(exam: Exam, name = "", programs: Programs = []): Answer {
-  const answer = choosePlainAnswer(exam, name, programs);
-  return exam.cases[0]?.cross
-    ? chooseCrossAnswer(answer, choosePlainAnswer)
-    : withLeaderStep(answer);
+  const plain = choosePlainAnswer(exam, name, programs);
+  const answer = exam.cases[0]?.cross
+    ? chooseCrossAnswer(plain, choosePlainAnswer)
+    : withLeaderStep(plain);
+  return withIntendedChange(answer, programs, (other) => choosePlainAnswer(other, ""));
 }
 
 function choosePlainAnswer(exam: Exam, name: string, programs: Programs = []): Answer {

@@ -14,6 +14,7 @@ import {
 import { summarizeDiagnosis } from "../../report/suggested_steps.ts";
 import { hasOneCause } from "../cause/conclusion.ts";
 import { summarizeDumpCause, withDumpCause } from "../cause/dump_cause.ts";
+import { summarizeOutdatedProgram } from "../cause/outdated_program.ts";
 import { hasWrongPublishedHash } from "../cause/rank_failures.ts";
 import type { Case, Conclusion, Exam } from "../exam.ts";
 import type { LeadFacts } from "./leads.ts";
@@ -54,8 +55,10 @@ function summarizeExam(
 ): Pick<ExamFindings, "summary" | "doubtful"> {
   const { conclusion, differing_runs } = exam;
   const dumpCause = findDumpCause(exam, failure);
-  if (conclusion === null)
-    return { summary: (differing_runs && dumpCause) ?? EMPTY_SUMMARY, doubtful: EMPTY_SUMMARY };
+  if (conclusion === null) {
+    const summary = differing_runs ? dumpCause : summarizeOutdatedProgram(exam.cases);
+    return { summary: summary ?? EMPTY_SUMMARY, doubtful: EMPTY_SUMMARY };
+  }
   const { is_published_exam, beyond_course, first_fault, diagnosis } = conclusion;
   const hasOtherHash = exam.cases.some(({ dump_fault }) => dump_fault === "other-hash");
   // Two kinds of divergence are doubtful. The program may follow the course, so its shorter runs

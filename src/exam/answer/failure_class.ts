@@ -124,7 +124,7 @@ export function classifyFailure(
   }
   if (culprit !== null) {
     // A built-in runbook's advice may vary by field, so it goes in each result, not in the class.
-    const full = report.files === undefined ? RUNBOOK_RULE_TEXT : culprit.text;
+    const full = report.files && culprit.text ? culprit.text : RUNBOOK_RULE_TEXT;
     return { id: `${lab}/${formatName(culprit.id)}`, short: culprit.where, full };
   }
   const id = `${lab}/${report.verdict}`;

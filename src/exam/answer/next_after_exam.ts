@@ -5,6 +5,7 @@ import { pointsToEncoding } from "../../report/dump/encoding_evidence.ts";
 import {
   namedCauseOf,
   namesUnfinishedWork,
+  PREVIOUS_RECORDING,
   type ReportSummary,
   type SuggestedStep,
 } from "../../report/report_summary.ts";
@@ -52,6 +53,8 @@ export function suggestAfterExam(
     const dumps = cases.map(({ report }) => report);
     return needsAdvice ? [nondeterminismAdvice(differing_runs, dumps, lacksDump(exam))] : [];
   }
+  // The change that a program lacks is in the team's history, so there is nothing to search for.
+  if (lead.causes[0]?.id === PREVIOUS_RECORDING.id) return [];
   if (folder !== undefined && program !== "") return nextBlocks(suggestBisect(exam, folder));
   if (totals.failed === 0 && conclusion === null) return suggestAfterPass(exam);
   const suggestion = suggestAfterFailure(exam, lead, failure);

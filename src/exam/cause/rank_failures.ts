@@ -4,6 +4,7 @@ import type { Case, Exam } from "../exam.ts";
 import { differInPublished } from "../verdict/known_results.ts";
 import { sharedFaultOf } from "../verdict/shared_fault.ts";
 import { summarizeDumpCause } from "./dump_cause.ts";
+import { rankByPreviousRecording } from "./outdated_program.ts";
 
 export function hasWrongPublishedHash(testCase: Case): boolean {
   const { report } = testCase;
@@ -27,6 +28,8 @@ export function rankFailures(
   const criteria: ((testCase: Case) => boolean)[] = [
     ({ is_example }) => is_example === true,
     hasWrongPublishedHash,
+    (testCase) => rankByPreviousRecording(testCase) > 1,
+    (testCase) => rankByPreviousRecording(testCase) > 0,
     ({ cross }) => sharedFaultOf(cross) === undefined,
     ({ report }) => ignored_flags.some((flag) => report?.reproduce.arguments?.flags.includes(flag)),
     ({ name }) => name === (conclusion?.catch_up ?? conclusion?.replication)?.case,

@@ -1,10 +1,16 @@
 import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
 import { hasReversedField } from "../../report/diagnosis/runbook_line.ts";
-import type { SuggestedStep } from "../../report/report_summary.ts";
+import {
+  causeOf,
+  EMPTY_SUMMARY,
+  type ReportSummary,
+  type SuggestedStep,
+} from "../../report/report_summary.ts";
 import { examCommand } from "../../report/suggested_steps.ts";
 import { type Block, block, prose } from "../../report/text_parts/block.ts";
-import type { Case, Cross, Exam } from "../exam.ts";
+import { LISTED_CASES } from "../case_facts.ts";
+import type { Case, Cross, Exam, WrongPort } from "../exam.ts";
 import { differInPublished, hashesOf, isPublished } from "../verdict/known_results.ts";
 import { describeSharedFaultCounts, sharedFaultOf } from "../verdict/shared_fault.ts";
 import {
@@ -55,7 +61,10 @@ export function describeDisagreement(exam: Exam): string[] {
   const sentences = [...groupBySplit(exam, failed).keys()];
   const names = exam.cross?.programs.map(({ name }) => name) ?? [];
   const counts = names.flatMap((name) => {
-    const differing = failed.filter(({ cross }) => !cross?.groups[0]?.includes(name));
+    const differing = failed.filter(({ cross }) => {
+      const correct = cross?.baseline?.is_answer ? cross.baseline.agreeing : cross?.groups[0];
+      return !correct?.includes(name);
+    });
     const programFailures = failed.flatMap(({ cross }) =>
       (cross?.own_failures ?? []).filter((failure) => failure.name === name),
     );
@@ -109,8 +118,11 @@ export function suggestPublishedExam(exam: Exam): SuggestedStep | null {
   return {
     text: "The ports agree on a wrong published hash. Test one of them alone to look for the bug:",
     command: examCommand(exam, [port.command], "published"),
-    note: "If you changed the simulation on purpose, export the lab and record your own hashes: see docs/own_labs.md#modify-a-built-in-lab.",
   };
+}
+
+export function summarizeEncodingBugs({ encoding_bugs: bugs = [] }: WrongPort): ReportSummary {
+  return { ...EMPTY_SUMMARY, causes: bugs.map((finding) => causeOf(finding, bugs.length === 1)) };
 }
 
 function agreeOnWrongHash({ cross }: Case): boolean {
@@ -147,14 +159,17 @@ export function suggestEventLogs(exam: Exam): SuggestedStep | null {
 }
 
 /**
- * Selects the cases for the table. A custom lab lists all of them. A built-in lab lists those that
- * didn't pass or, if all passed, the published ones that differ from the lab's output.
+ * Selects the cases for the table. A small or unrecorded custom lab lists all of them. Other labs
+ * list those that didn't pass or, if all passed, the published ones that differ from the lab's
+ * output.
  */
 export function notableCases<TCase extends Case>(
   exam: Exam,
   cases: readonly TCase[],
 ): readonly TCase[] {
-  if (!isOfBuiltInLab(exam)) return cases;
+  const isLargeAndRecorded =
+    cases.length > LISTED_CASES && cases.every(({ cross }) => cross?.baseline);
+  if (!isOfBuiltInLab(exam) && !isLargeAndRecorded) return cases;
   const others = cases.filter(({ outcome }) => outcome !== "passed");
   if (others.length > 0) return others;
   return cases.filter(({ cross }) => cross && isPublished(cross) && describeChange(cross) !== null);

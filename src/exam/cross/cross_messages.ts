@@ -12,6 +12,7 @@ import { visible } from "../../report/text_parts/visible.ts";
 import type { Case, Cross, GroupDifference, LogDifference } from "../exam.ts";
 import { outcomeOf } from "../verdict/outcome.ts";
 import { sharedFaultOf } from "../verdict/shared_fault.ts";
+import { EXPECTED_ANSWER } from "./group_outputs.ts";
 
 /** Describes programs or files that were compared with each other, without calling any correct. */
 
@@ -81,12 +82,15 @@ export function describeGroups(cross: Cross, describePlace = (_: GroupDifference
   const programFailures = own_failures.map(
     ({ name, kind }) => `${name} ${INDIVIDUAL_FAILURES[kind]}`,
   );
-  return [...describeLargest(ordered), ...differing, ...programFailures, ...failed].join("; ");
+  // Programs that miss an answer aren't compared with each other.
+  const hasAnswer = differences[0]?.from === EXPECTED_ANSWER;
+  const agreement = hasAnswer ? [] : describeLargest(ordered);
+  return [...agreement, ...differing, ...programFailures, ...failed].join("; ");
 }
 
 /**
- * Reverses a difference if only the outlier has the published hash or the expected answer, so that
- * sentences describe the program that is wrong. Otherwise, neither side is known to be correct.
+ * Reverses a difference if only the outlier has the published hash, so that sentences describe the
+ * program that is wrong. Otherwise, neither side is known to be correct.
  */
 export function orientDifference(
   difference: GroupDifference,
@@ -94,10 +98,8 @@ export function orientDifference(
 ): GroupDifference {
   const { name, from, is_swapped } = difference;
   const isRight = (program: string) =>
-    baseline?.is_answer
-      ? baseline.agreeing.includes(program)
-      : baseline?.provenance === "published" &&
-        outputs.some((output) => output.name === program && output.sha256 === baseline.sha256);
+    baseline?.provenance === "published" &&
+    outputs.some((output) => output.name === program && output.sha256 === baseline.sha256);
   return isRight(name) && !isRight(from)
     ? { ...difference, name: from, from: name, is_swapped: !is_swapped }
     : difference;
@@ -110,8 +112,13 @@ function describeLargest(groups: Cross["groups"]): string[] {
   return groups.length === 1 ? [`only ${joinList(largest)} gave a result`] : [];
 }
 
+/**
+ * Says who has the lab's output. Silent for an unpublished scenario, where a buggy port of the
+ * course may agree with Assay by chance although the correct ones don't.
+ */
 export function describeBaseline({ baseline, groups }: Cross): string[] {
-  if (baseline === undefined || groups.length === 0) return [];
+  if (baseline === undefined || baseline.provenance === "computed" || groups.length === 0)
+    return [];
   const { agreeing, scenario } = baseline;
   const where = scenario === undefined ? "" : `, in scenario ${scenario}`;
   const who = agreeing.length === 0 ? "none" : joinList(agreeing);

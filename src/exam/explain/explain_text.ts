@@ -79,7 +79,8 @@ export function layOutExplanation(
   }
   const answer = chooseAnswer(exam);
   // The rejected flags and the next step are printed last, below the lines that `explain` adds.
-  const shown = [{ ...answer, exam: { ...answer.exam, refused_flags: undefined }, next: [] }];
+  const { changeNote = block("note"), ...rest } = answer;
+  const shown = [{ ...rest, exam: { ...answer.exam, refused_flags: undefined }, next: [] }];
   // Like an exam's short log, leave the unsupported flags to the next step.
   const lacks = exam.totals.failed > 0 && answer.next.length > 0 && !isDetailed ? [] : report.lacks;
   const isWrong = exam.totals.failed > 0 || report.faults.length > 0;
@@ -93,6 +94,7 @@ export function layOutExplanation(
       ...render([
         block("flags", prose(...describeMissingFlags({ refused_flags: report.refused_flags }))),
         ...(answer.next.length > 0 ? answer.next : nextBlocks(suggestNext(report, answer))),
+        changeNote,
         {
           ...block("more", prose(isWrong ? "--details shows everything found" : null)),
           isSummary: true,

@@ -5,7 +5,7 @@ import { totalsLine } from "../answer/case_summary.ts";
 import { chooseAnswers } from "../answer/choose_answer.ts";
 import { mergeAnswers } from "../answer/merged_answer.ts";
 import { labelledExams, type Programs, sharedCases } from "../answer/programs_exam.ts";
-import { formatName } from "../case_facts.ts";
+import { formatName, LISTED_CASES } from "../case_facts.ts";
 import { shownDivergence } from "../divergence/shown_divergence.ts";
 import type { Case, ProgramsExam } from "../exam.ts";
 import { hasBadCase, renderAnswers, renderRemarks } from "../text/answer_text.ts";
@@ -15,7 +15,6 @@ import { passesWithKnownFailures, regressionsFirst } from "../text/case_order.ts
 import {
   caveatLines,
   failureLines,
-  LISTED_CASES,
   LISTED_ROWS,
   machineLines,
   otherCaseLines,

@@ -31,15 +31,15 @@ import { regressionsFirst } from "./case_order.ts";
 import { renderTitledCase, rowLines } from "./case_text.ts";
 import { renderCrossFindings } from "./cross_text.ts";
 import { renderFindings } from "./finding_text.ts";
+import { groupSameReports } from "./same_reports.ts";
 
 /** Renders answers as lines of text, which every report format embeds. */
 
 const LISTED_NAMES = 6;
 
 /**
- * Renders each program's answer, which is empty if there is nothing to explain. The `course` line
- * is printed once. It follows any cause, but precedes mere debugging advice, which a correct
- * program doesn't need.
+ * Renders each program's answer. It is empty if there is nothing to explain, or if an earlier
+ * program has the same report, which then names both.
  */
 export function renderAnswers(
   answers: readonly Answer[],
@@ -48,34 +48,70 @@ export function renderAnswers(
   // The curl job has no setting for the details.
   const isCurlJob = answers.some(({ exam }) => exam.is_curl_job);
   const renderOptions = isCurlJob ? { ...requested, hidesDetailsHints: true } : requested;
-  const { paint = UNPAINTED } = renderOptions;
-  const excused = answers.filter(({ lead }) => lead.mayFollowCourse);
-  const isCourseFirst = excused.every(({ lead }) => lead.causes.length === 0);
+  const groups = groupSameReports(answers, (answer) =>
+    renderAnswer([answer], { all: [answer], printed: [answer] }, renderOptions),
+  );
+  const log = { all: answers, printed: groups.map(([first]) => first as Answer) };
   return answers.map((answer) => {
-    const bisection = bisectionTextOf(answer.exam);
-    if (bisection !== null) return bisection.trimEnd().split("\n").map(visible);
-    if (isOneComparison(answer.exam)) return answer.rows.flatMap(rowLines);
-    if (isSingleReport(answer.exam)) return [];
-    const course =
-      answer === excused.at(isCourseFirst ? 0 : -1) ? [courseBlock(excused, answers)] : [];
-    const opening = renderBlocks(isCourseFirst ? course : [], renderOptions);
-    const ending = [
-      aloneBlock(answer),
-      ...(isCourseFirst ? [] : course),
-      ...errataBlocks(answer, answers, renderOptions),
-      ...(hasFailed(answer) ? answer.next : []),
-    ];
-    const { cross, trouble } = answer;
-    const findings = cross
-      ? renderCrossFindings(answer, cross, renderOptions)
-      : renderFindings(answer, renderOptions);
-    const troubleLines = trouble ? renderTitledCase(trouble, answer, renderOptions) : [];
-    // No blank line after the count, so that the answer starts on the second line.
-    return [
-      ...countLine(answer).map((line) => paint("verdict", paint("prose", line))),
-      ...joinParagraphs([opening, ...findings, troubleLines, renderBlocks(ending, renderOptions)]),
-    ];
+    const group = groups.find(([first]) => first === answer);
+    return group ? renderAnswer(group, log, renderOptions) : [];
   });
+}
+
+/** The answers in a log. What several of them share is printed only once. */
+interface Log {
+  readonly all: readonly Answer[];
+  /** The first answer of each group that has the same report. */
+  readonly printed: readonly Answer[];
+}
+
+/**
+ * Renders the report of a group's first program. The `course` line follows any cause, but precedes
+ * mere debugging advice, which a correct program doesn't need.
+ */
+function renderAnswer(group: readonly Answer[], log: Log, renderOptions: RenderOptions): string[] {
+  const answer = group[0] as Answer;
+  const { paint = UNPAINTED } = renderOptions;
+  const bisection = bisectionTextOf(answer.exam);
+  if (bisection !== null) return bisection.trimEnd().split("\n").map(visible);
+  if (isOneComparison(answer.exam)) return answer.rows.flatMap(rowLines);
+  if (isSingleReport(answer.exam)) return [];
+  const excused = log.all.filter(({ lead }) => lead.mayFollowCourse);
+  const isCourseFirst = excused.every(({ lead }) => lead.causes.length === 0);
+  const withCourse = excused.filter((other) => log.printed.includes(other));
+  const course =
+    answer === withCourse.at(isCourseFirst ? 0 : -1) ? [courseBlock(excused, log.all)] : [];
+  const opening = [...sharedChangeBlocks(answer, log), ...(isCourseFirst ? course : [])];
+  const { cross, trouble, next, changeNote = block("note") } = answer;
+  const ending = [
+    aloneBlock(answer),
+    ...(isCourseFirst ? [] : course),
+    ...errataBlocks(answer, log, renderOptions),
+    ...(hasFailed(answer) ? [...next, changeNote] : []),
+  ];
+  const findings = cross
+    ? renderCrossFindings(answer, cross, renderOptions)
+    : renderFindings(answer, renderOptions);
+  const troubleLines = trouble ? renderTitledCase(trouble, answer, renderOptions) : [];
+  const names = joinList(group.map(({ name }) => formatName(name)));
+  // No blank line after the count, so that the answer starts on the second line.
+  return [
+    ...countLine(answer, names).map((line) => paint("verdict", paint("prose", line))),
+    ...joinParagraphs([
+      renderBlocks(opening, renderOptions),
+      ...findings,
+      troubleLines,
+      renderBlocks(ending, renderOptions),
+    ]),
+  ];
+}
+
+/** Gives the readings of a shared wrong hash above the first report of the programs that have it. */
+function sharedChangeBlocks(answer: Answer, { printed }: Log): Block[] {
+  const earlier = printed.slice(0, printed.indexOf(answer)).map(({ name }) => name);
+  return (answer.sharedChanges ?? []).flatMap((change) =>
+    change.names.some((name) => earlier.includes(name)) ? [] : change.block,
+  );
 }
 
 /** Whether two files differ, so that the answer only repeats the failing case's report. */
@@ -105,7 +141,11 @@ export function renderRemarks(
   const { paint = UNPAINTED } = renderOptions;
   const [answer] = answers;
   if (answer === undefined || answer.name !== "") {
-    const shared = describeSharedFailures(answers).map((text) => block("agree", prose(text)));
+    const changes = answers.flatMap(({ sharedChanges = [] }) => sharedChanges);
+    const explained = changes.flatMap(({ names }) => names);
+    const shared = describeSharedFailures(answers, explained).map((text) =>
+      block("agree", prose(text)),
+    );
     return [...renderBlocks(shared, { paint }), ...adviceLines(answers, paint)];
   }
   const { exam, leadKind, layout, lead, next } = answer;
@@ -135,12 +175,13 @@ export function renderRemarks(
 /** Lists the course's errata once, below the last program that needs them. */
 function errataBlocks(
   answer: Answer,
-  answers: readonly Answer[],
+  { all, printed }: Log,
   { isDetailed }: RenderOptions,
 ): Block[] {
-  const listing = answers.filter(({ errata }) => errata && (isDetailed || !errata.isDetail));
+  const listing = all.filter(({ errata }) => errata && (isDetailed || !errata.isDetail));
   const names = listing.flatMap(({ name }) => (name === "" ? [] : formatName(name)));
-  const errata = answer === listing.at(-1) ? answer.errata : null;
+  const errata =
+    answer === listing.findLast((other) => printed.includes(other)) ? answer.errata : null;
   return errata === null ? [] : [errataListBlock(errata.lines, names)];
 }
 
@@ -170,10 +211,10 @@ function joinParagraphs(paragraphs: readonly (readonly string[])[]): string[] {
  * For example, `5 of 6 cases failed: A, B, C, E, F`. It begins with the kind of failure that the log
  * explains first, and names every case that the log shows. Empty if an ordinary exam passed.
  */
-function countLine(answer: Answer): string[] {
-  const { name, exam, lead, isOnlyDigests, failure, shownCase, trouble } = answer;
+function countLine(answer: Answer, names: string): string[] {
+  const { exam, lead, isOnlyDigests, failure, shownCase, trouble } = answer;
   const { cases, totals, not_run, conclusion, random, files } = exam;
-  const program = name && `${formatName(name)}: `;
+  const program = names && `${names}: `;
   if (random !== undefined) return [program + describeRandomRuns(random)];
   const total = Object.values(totals).reduce((sum, count) => sum + count, not_run);
   const badCases = cases
@@ -190,11 +231,11 @@ function countLine(answer: Answer): string[] {
   const counts = groups.map(([outcome, group]) => {
     const listed = group.slice(0, LISTED_NAMES);
     const shown = group.find((testCase) => [shownCase, trouble?.name].includes(testCase.name));
-    const names = (shown && !listed.includes(shown) ? listed.with(-1, shown) : listed).map(
+    const ids = (shown && !listed.includes(shown) ? listed.with(-1, shown) : listed).map(
       (testCase) => idOfCase(exam, testCase),
     );
-    const more = group.length > names.length ? ` and ${group.length - names.length} more` : "";
-    return `${group.length} of ${all} ${outcome}: ${names.join(", ")}${more}`;
+    const more = group.length > ids.length ? ` and ${group.length - ids.length} more` : "";
+    return `${group.length} of ${all} ${outcome}: ${ids.join(", ")}${more}`;
   });
   const facts = [
     ...(isOnlyDigests ? ["only the digests differ"] : []),

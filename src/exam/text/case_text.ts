@@ -2,6 +2,7 @@ import { plural } from "../../base/text/plural.ts";
 import { describeLayoutHint } from "../../report/diagnosis/runbook_line.ts";
 import { listAdviceNotes } from "../../report/dump/advice_text.ts";
 import type { DumpAdvice } from "../../report/dump/dump_advice.ts";
+import { isPreviousRecording } from "../../report/files/custom_lab.ts";
 import {
   renderText,
   reportBlocks,
@@ -101,6 +102,7 @@ export function isRepeatOf(a: Case, b: Case): boolean {
   if (a === b) return true;
   if (a.outcome !== b.outcome) return false;
   if (a.cross && b.cross && describeGroups(a.cross) !== describeGroups(b.cross)) return false;
+  if (a.report && isPreviousRecording(a.report)) return !!b.report && isPreviousRecording(b.report);
   const damage = a.report?.files?.damage;
   if (damage) return damage.bug === b.report?.files?.damage?.bug;
   const [causeA, causeB] = [a.report?.files?.cause, b.report?.files?.cause];

@@ -6,7 +6,7 @@ import { BESIDE_LEAD, chooseAdvice } from "../../report/dump/dump_advice.ts";
 import { nodeTableBlock } from "../../report/dump/node_table_text.ts";
 import { rebuiltBlock, withRebuiltDump } from "../../report/dump/rebuilt_dump.ts";
 import { renderVerdict } from "../../report/dump/verdict_text.ts";
-import { causeOf, EMPTY_SUMMARY, type ReportSummary } from "../../report/report_summary.ts";
+import { EMPTY_SUMMARY } from "../../report/report_summary.ts";
 import {
   asDetails,
   type Block,
@@ -23,7 +23,7 @@ import { describeIgnoringPorts } from "../answer/advice/advice.ts";
 import type { Answer, CrossAnswer, OddAnswer } from "../answer/answer.ts";
 import type { SummarizedCase } from "../answer/case_summary.ts";
 import { idOfCase } from "../case_facts.ts";
-import { baselineBlocks, groupBlock } from "../cross/cross_conclusion.ts";
+import { baselineBlocks, groupBlock, summarizeEncodingBugs } from "../cross/cross_conclusion.ts";
 import {
   describeDifferingRuns,
   describeGroupDifference,
@@ -166,10 +166,6 @@ function wrongPortLines(port: WrongPort, answer: Answer, renderOptions: RenderOp
   ];
   const verdict = renderVerdict(report, renderOptions.paint).trimEnd();
   return [...opening, verdict, ...indented(renderBlocks(blocks, renderOptions))];
-}
-
-function summarizeEncodingBugs({ encoding_bugs: bugs = [] }: WrongPort): ReportSummary {
-  return { ...EMPTY_SUMMARY, causes: bugs.map((finding) => causeOf(finding, bugs.length === 1)) };
 }
 
 /**

@@ -126,3 +126,19 @@ test("with --cross, a recording decides nothing", async () => {
   await runCli(["record", "--lab", lab, "--program", script(temporaryFolder(), "p.sh", "cat")]);
   expect(await cross(lab, ["x", "x"])).toMatchObject({ code: 0 });
 });
+
+test("with --cross, programs that miss the answer aren't said to differ from each other", async () => {
+  const programs = [WRONG_N, WRONG_T, '{"n":3.0,"t":0}'].map(
+    (text) => `--program=${printing(text)}`,
+  );
+  const { stdout } = await runCli([
+    "exam",
+    "--lab",
+    numbers(),
+    "--cross",
+    "--names=a,b,c",
+    ...programs,
+  ]);
+  for (const name of "abc") expect(stdout).toContain(`${name} differs from the expected answer`);
+  expect(stdout).not.toContain("all differ");
+});

@@ -10,6 +10,7 @@ import { servePrograms } from "../served_programs.ts";
 import { runCli, temporaryFolder, write } from "../support.ts";
 import { collectLog, writeScript } from "./command_logs.ts";
 import { expectPinned } from "./pinned.ts";
+import { SMALLER_VALUES } from "./unplanned_bugs.ts";
 
 /** Pins the logs of exams with --details or several programs, of random runs, and of JSON suites. */
 
@@ -75,6 +76,24 @@ test("the logs of several programs match several_programs.txt", async () => {
       "exam --lab ./savings --cross --program ./truncating --program ./rounding",
       cwd,
     ),
+  ]);
+});
+
+test("the logs of a change that one port lacks match intended_change.txt", async () => {
+  const changed = (line: string) => runStore({ has: ["dump"], porting: SMALLER_VALUES }, line);
+  const cwd = await serveStores({ rust: changed, go: changed });
+  const title = "rust and go: Values are r3 % 1000, on purpose. store wasn't updated.";
+  const ports = "--program ./rust --program ./go --program ./store";
+  await runCli(["export", "--lab=kv", "mykv"], { cwd });
+  await expectPinned("intended_change", [
+    await collectLog(title, `exam --lab kv ${ports}`, cwd),
+    await collectLog(title, `exam --lab kv --cross ${ports}`, cwd),
+    await collectLog(
+      title,
+      "record --lab ./mykv --program ./rust --without digests --update *",
+      cwd,
+    ),
+    await collectLog(title, `exam --lab ./mykv ${ports}`, cwd),
   ]);
 });
 

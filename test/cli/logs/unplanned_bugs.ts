@@ -135,3 +135,8 @@ export const UNPLANNED_REPLAYS = {
   },
   "A replay skips every Del.": WRONG_REPLAYS["skips deletes"],
 };
+
+/** Not a bug, but a change that a team makes on purpose: a value is r3 % 1000. */
+export const SMALLER_VALUES = {
+  decode: ([r1, r2, r3], keys) => decodeDraws([r1, r2, r3 % 1000n], keys),
+};

@@ -41,3 +41,14 @@ test.each([conflict(entry("a"), `${entry("b")},`), `<<<<<<< HEAD\n${entry("a")}`
   "a conflict with an invalid side is left to the user: %#",
   (cases) => expect(() => mergeManifest(manifest(cases))).toThrow("resolve it by hand"),
 );
+
+test.each([
+  ["1", "1", "1"],
+  ["1", "2", undefined],
+  ["1", undefined, undefined],
+])("sides that replaced the hashes %s and %s merge, and keep %s", (ours, theirs, kept) => {
+  const side = (digit?: string) =>
+    entry("a").replace("{", digit ? `{"previous_sha256": "${digit.repeat(64)}",` : "{");
+  const { cases, disputed } = mergeManifest(manifest(conflict(side(ours), side(theirs))));
+  expect([cases.get("a").previous_sha256, disputed]).toEqual([kept?.repeat(64), []]);
+});

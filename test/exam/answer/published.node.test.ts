@@ -105,18 +105,10 @@ describe("a port based on the course", () => {
     );
   });
 
-  test.each([
-    [["F"], "in part: .*epoch-plus-two.*\n.*your hashes in all published scenarios except F"],
-    [["D", "E", "F"], "not found"],
-  ])(
-    "with a second bug in %j gets a known bug as the cause only if that explains most hashes",
-    async (only, cause) => {
-      const port = { ...COURSE, mistake: { bug: "epoch-plus-two", only, change } };
-      expect(renderExamText(await examByJob(port, PUBLISHED))).toMatch(
-        new RegExp(`^cause +${cause}`, "m"),
-      );
-    },
-  );
+  test("gets no known bug that reproduces only some published hashes, perhaps by chance", async () => {
+    const port = { ...COURSE, mistake: { bug: "epoch-plus-two", only: ["F"], change } };
+    expect(renderExamText(await examByJob(port, PUBLISHED))).toMatch(/^cause +not found/m);
+  });
 
   test("sees a finding from another run only with --details", async () => {
     const exam = await examByJob({ ...COURSE, mistake: { only: ["A", "B"], change } }, PUBLISHED);
@@ -128,7 +120,7 @@ describe("a port based on the course", () => {
   });
 
   integrationRows(1, [
-    [[], /^next +Add --dump to your program \(about five lines of code\) .*\n\n/m],
+    [[], /^next +Add --dump to your program \(about five lines of code\) .*\nnote /m],
     [
       ["dump"],
       /^next +If you follow the course, .*--cross\n +If you follow Assay's specification, .*SUITE=auto$/m,

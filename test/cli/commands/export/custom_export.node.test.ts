@@ -47,7 +47,7 @@ test.each([
     "--format=json",
   ]);
   expect(recorded.code).toBe(0);
-  expect(JSON.parse(recorded.stdout).notes.at(-1)).toMatch(
+  expect(JSON.parse(recorded.stdout).notes.at(-2)).toMatch(
     new RegExp(`^C: .*${hashOf("D")}.*${hashOf("C")}`),
   );
   expect(

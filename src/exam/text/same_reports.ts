@@ -1,0 +1,24 @@
+import { quotedOption } from "../../report/text_parts/local_commands.ts";
+import { visibleCommand } from "../../report/text_parts/visible.ts";
+import type { Answer } from "../answer/answer.ts";
+
+/**
+ * Groups the programs whose reports are the same apart from their names and commands, in program
+ * order. `render` gives one program's report.
+ */
+export function groupSameReports(
+  answers: readonly Answer[],
+  render: (answer: Answer) => readonly string[],
+): Answer[][] {
+  if (answers.length === 1) return [[...answers]];
+  const withoutCommands = (answer: Answer) => {
+    const { exam, next } = answer;
+    // A next step's command may name other programs too, so compare only its prose.
+    const steps = next.flatMap(({ lineParts }) => lineParts.map(([prose]) => prose));
+    return [...render({ ...answer, name: "", next: [], sharedChanges: [] }), ...steps]
+      .join("\n")
+      .replaceAll(quotedOption("program", exam.program), "")
+      .replaceAll(visibleCommand(exam.program), "");
+  };
+  return [...Map.groupBy(answers, withoutCommands).values()];
+}
