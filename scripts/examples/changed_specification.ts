@@ -12,7 +12,8 @@ import {
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { basename, join } from "node:path";
+import { parse } from "yaml";
 import { shellWord } from "../../src/base/text/shell_word.ts";
 import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { instantiateScenario, listedScenarios } from "../../src/labs/define.ts";
@@ -28,6 +29,7 @@ import { withServer } from "./with_server.ts";
 
 const ZAB = findLab("zab");
 const MANUAL = readFileSync(join(PROJECT_ROOT, "docs/own_labs.md"), "utf8");
+const EXAMPLES = join(PROJECT_ROOT, "conformance/examples");
 const ENVIRONMENT = `export PATH=${shellWord(join(PROJECT_ROOT, "bin"))}:"$PATH" TMPDIR="$PWD/tmp" CTEST_OUTPUT_ON_FAILURE=1`;
 
 /** The groups of a pattern's first match in the manual. */
@@ -45,12 +47,7 @@ interface Change {
   /** The source edits, keyed by port name. */
   readonly edits: Readonly<Record<string, Edit>>;
   readonly layout?: Edit;
-  /**
-   * The expected output for the forgotten port, from `--cross`, the custom lab's reports and its
-   * exported tests.
-   */
-  readonly crossOutput: RegExp;
-  readonly labOutput: RegExp;
+  /** The expected output of the exported tests for the forgotten port. */
   readonly testOutput: RegExp;
 }
 
@@ -59,7 +56,7 @@ const insertion = (file: string, from: string, added: string): Edit => ({
   from,
   to: added + from,
 });
-const longerTimer = (file: string): Edit => ({ file, from: " = 150", to: " = 400" });
+const shorterTimer = (file: string): Edit => ({ file, from: " = 150", to: " = 30" });
 
 const [ADDED_LINE = "", NEXT_LINE = ""] = inManual("^```diff\n\\+(.*\n) (.*\n)");
 
@@ -80,22 +77,51 @@ const CHANGES: readonly Change[] = [
       ),
     },
     layout: insertion("myzab/layout.ksy", NEXT_LINE, ADDED_LINE),
-    crossOutput: /rust and go agree; cpp differs at 0x19: in rust, 4 bytes .* were inserted/,
-    labOutput: /nodes\[0?\]\.weight/,
     testOutput: /nodes\[0?\]\.weight/,
   },
   {
     name: "a timer",
     edits: {
-      rust: longerTimer("src/zab/node.rs"),
-      go: longerTimer("internal/zab/node.go"),
-      cpp: longerTimer("src/zab/node.cpp"),
+      rust: shorterTimer("src/zab/node.rs"),
+      go: shorterTimer("internal/zab/node.go"),
+      cpp: shorterTimer("src/zab/node.cpp"),
     },
-    crossOutput: /rust and go agree; cpp differs/,
-    labOutput: /^ *runbook /m,
     testOutput: /^ *hint /m,
   },
 ];
+
+/** What the logs say before the change is recorded, and afterwards. */
+const UNRECORDED = /on purpose, cpp doesn't have the change yet/;
+const OUTDATED = /cause +found: The output equals (the|this case's) previous recording/;
+
+/** Applies the manual's edits to the example workflow. */
+function editWorkflow(workflow: string): string {
+  const [diff = ""] = inManual("^```diff\n(@@[^`]*)");
+  return diff
+    .split(/^@@.*\n/m)
+    .slice(1)
+    .reduce((text, hunk) => {
+      const without = (sign: string) =>
+        hunk.replaceAll(new RegExp(`^[${sign}].*\n`, "gm"), "").replaceAll(/^./gm, "");
+      if (!text.includes(without("+"))) throw new Error(`three_ports.yml has no ${without("+")}`);
+      return text.replace(without("+"), without("-"));
+    }, workflow);
+}
+
+/** The commands that run a workflow's Assay steps on the ports in bin/. */
+function listActionSteps(workflow: string): string[] {
+  const steps: { uses?: string; with: object }[] = parse(workflow).jobs.zab.steps;
+  const programs = PORTS.map(({ name }) => `bin/${name}`).join("\n");
+  return steps
+    .filter(({ uses }) => uses?.includes("/assay@"))
+    .map((step) => {
+      const variables = Object.entries({ ...step.with, programs }).map(
+        ([name, value]) => `ASSAY_${name.toUpperCase()}=${shellWord(String(value))}`,
+      );
+      const action = shellWord(join(PROJECT_ROOT, "scripts/action.sh"));
+      return `RUNNER_TEMP="$TMPDIR" ${variables.join(" ")} bash ${action}`;
+    });
+}
 
 function beforeAndAfter(folder: string, { file, from, to }: Edit): [string, string] {
   const text = readFileSync(join(folder, file), "utf8");
@@ -149,22 +175,25 @@ async function exportTests(shell: Shell, folder: string): Promise<Route[]> {
 
 function oracleRoutes(origin: string, folder: string): Route[] {
   const { cases } = JSON.parse(readFileSync(join(folder, "myzab/golden/manifest.json"), "utf8"));
-  const changed = listedScenarios(ZAB).find(({ id, sha256 }) => cases[id].sha256 !== sha256);
+  const changed = listedScenarios(ZAB).find(({ id }) => cases[id]?.previous_sha256);
   if (changed === undefined) throw new Error("recording didn't change any dump");
   const { flags, query } = instantiateScenario(ZAB, changed);
   const dump = `bin/cpp ${flags} --dump > dump.bin`;
-  const [curl = "", target = ""] = inManual("^(curl .*/v1/(.*scenario=A&).*)");
-  const post = (to: string): Route => [`${dump} && ${curl.replace(target, to)}`, CURL_FAILURE];
+  const post = (target: string): Route => [
+    `${dump} && curl -sS --fail-with-body --data-binary @dump.bin "$ORACLE/v1/${target}&format=text"`,
+    CURL_FAILURE,
+  ];
   const parameters = query.map((pair) => pair.join("=")).join("&");
   const routes: Route[] = [
-    [printed("assay exam --lab"), 1],
-    [`${printed("assay exam --lab")} --suite thorough --endpoint "$ORACLE"`, 1],
+    [printed("assay exam --lab ./myzab"), 1],
+    [`${printed("assay exam --lab ./myzab").replace("./", "")} --endpoint "$ORACLE"`, 1],
     [`${dump} && assay verify --lab myzab --scenario ${changed.id} dump.bin`, 1],
-    [printed("LAB="), 1],
-    post(target.replace("scenario=A", `scenario=${changed.id}`)),
-    post(target.replace("scenario=A", parameters)),
+    [printed("LAB=.*post_dumps"), 1],
+    [printed("LAB=.*go test"), 1],
+    post(`labs/myzab/verify?scenario=${changed.id}`),
+    post(`labs/myzab/verify?${parameters}`),
     // An inferred scenario never passes, so read the verdict from the report.
-    [`${post("verify?fail=0&")[0]} > report.txt; cat report.txt; grep -q ^MATCH report.txt`, 1],
+    [`${post("verify?fail=0")[0]} > report.txt; cat report.txt; grep -q ^MATCH report.txt`, 1],
   ];
   return routes.map(([command, code]) => [`export ORACLE=${origin}; ${command}`, code]);
 }
@@ -191,15 +220,14 @@ async function examineChange(tally: Tally, change: Change, folder: string): Prom
     install(port, await buildChanged(port, change.edits[port.name] as Edit));
   const forgotten = PORTS.find(({ name }) => name === "cpp") as Port;
   for (const name of ["bin", "tmp"]) mkdirSync(join(folder, name));
-  copyFileSync(
-    join(PROJECT_ROOT, "conformance/examples/post_dumps.sh"),
-    join(folder, "post_dumps.sh"),
-  );
+  for (const file of ["post_dumps.sh", "clients/go/go.mod", "clients/go/oracle_test.go"])
+    copyFileSync(join(EXAMPLES, file), join(folder, basename(file)));
   install(forgotten, programOf(forgotten, ZAB.program));
   await Promise.all(PORTS.filter((port) => port !== forgotten).map(update));
 
+  const workflow = readFileSync(join(EXAMPLES, "three_ports.yml"), "utf8");
+  for (const step of listActionSteps(workflow)) await shell(step, 1, UNRECORDED);
   await shell(printed("assay export"));
-  await shell(printed("assay exam --cross"), 1, change.crossOutput);
   // Without --update, this fails unless the exported dumps and digests are the unchanged port's.
   await shell("assay record --lab myzab --program bin/cpp");
   const tests = await exportTests(shell, folder);
@@ -209,14 +237,19 @@ async function examineChange(tally: Tally, change: Change, folder: string): Prom
     writeFileSync(join(folder, change.layout.file), beforeAndAfter(folder, change.layout)[1]);
   await shell(printed("assay record"), 0, /^updated/m);
 
+  const [recordedStep = "", crossStep = ""] = listActionSteps(editWorkflow(workflow));
+  await shell(recordedStep, 1, /^cpp: .*\ncause +found: The output equals the previous recording/m);
+  await shell(crossStep, 1, /rust and go agree; cpp differs/);
+
   await withOracle(folder, async (origin) => {
     const routes = oracleRoutes(origin, folder);
     for (const [command, failure] of tests) await shell(command, failure, change.testOutput);
-    for (const [command, failure] of routes) await shell(command, failure, change.labOutput);
+    for (const [command, failure] of routes) await shell(command, failure, OUTDATED);
     await update(forgotten);
     for (const [command] of [...tests, ...routes]) await shell(command);
   });
-  await shell(printed("assay exam --cross"), 0, /cases: rust, go and cpp agree;/);
+  await shell(recordedStep);
+  await shell(crossStep, 0, /cases: rust, go and cpp agree/);
 }
 
 export async function examineChanges({ tally, ports }: DeepRun): Promise<void> {
