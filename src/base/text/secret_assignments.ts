@@ -1,30 +1,36 @@
-/** Finds assignments such as `API_TOKEN=…` at the start of a shell command. */
+/** Finds assignments such as `API_TOKEN=…` in a shell command. */
 
-const WORD = String.raw`(?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|\$\([^)]*\)|[^\s;&|'"\\])*`;
-/** Sticky, so that the matches end at the first word that is neither an assignment nor `env`. */
-const ASSIGNMENT = new RegExp(String.raw`((?:\s|\\\n)*(?:env\s+)?)([a-z_]\w*)=(${WORD})`, "gisy");
-const SECRET_NAME = /(TOKEN|SECRET|PASSWORD|KEY)$/i;
+const NAME = String.raw`\w*(?:TOKEN|SECRET|PASSWORD|KEY)`;
+const QUOTED = String.raw`'[^']*'|"(?:\\.|[^"\\])*"`;
+const VALUE = String.raw`(?:${QUOTED}|\\.|\$\([^)]*\)|[^\s;&|()'"\\])*`;
+const PART = new RegExp(String.raw`(?<![^\s;&|(\x60])(${NAME})=(${VALUE})|${QUOTED}|\\.`, "gis");
+const FROM_VARIABLE = new RegExp(String.raw`^\W*${NAME}="\$(\w+|\{\w+:\?\})"\W*$`, "i");
+/** No value, a variable, or a path that Assay fills in. */
+const NO_SECRET = /^$|^"?\$|\{(dump|input)\}/;
 
 /**
  * Replaces the values that may be secrets with variables, so that a printed command still runs once
- * they are set. `variableFor` chooses the variable. A value that starts with `$` stays.
+ * they are set. `variableFor` chooses the variable.
  */
 export function withoutSecretAssignments(
   command: string,
   variableFor = (name: string, _value: string) => name,
 ): string {
-  return command.replace(ASSIGNMENT, (whole, before: string, name: string, value: string) =>
-    SECRET_NAME.test(name) && !/^$|^"?\$/.test(value)
-      ? before + formatSecretAssignment(name, variableFor(name, value))
-      : whole,
-  );
+  return command.replace(PART, (part, name: string | undefined, value: string) => {
+    if (name !== undefined)
+      return NO_SECRET.test(value) ? part : formatSecretAssignment(name, variableFor(name, value));
+    if (part.startsWith("\\")) return part;
+    // A quoted string may be a command too, as after `sh -c`.
+    return part[0] + withoutSecretAssignments(part.slice(1, -1), variableFor) + part[0];
+  });
 }
 
+/** With `:?`, a shell refuses the command if the variable is unset, instead of running another test. */
 export function formatSecretAssignment(name: string, variable: string): string {
-  return `${name}="$${variable}"`;
+  return `${name}="\${${variable}:?}"`;
 }
 
 /** Whether a word of a command sets a secret from a variable. */
 export function isSecretAssignment(word: string): boolean {
-  return SECRET_NAME.test(/^(\w+)="\$\w+"$/.exec(word)?.[1] ?? "");
+  return FROM_VARIABLE.test(word);
 }
