@@ -128,6 +128,29 @@ test("a case inside a JSON file accepts each of its right answers", { tags: "dee
   await page.getByRole("heading", { name: /^MISMATCH wrong.out/ }).waitFor();
 });
 
+test("a lab that ignores a token doesn't offer the bytes, and says what the URL holds", async () => {
+  const lab = mkdtempSync(join(tmpdir(), "suite-"));
+  onTestFinished(() => rmSync(lab, { recursive: true }));
+  writeFileSync(join(lab, "lab.yaml"), "assay: 1\ninput: a.in\nexpected: a.json\nignore: [token]");
+  writeFileSync(join(lab, "a.in"), "");
+  writeFileSync(join(lab, "a.json"), '{"token":"PRIVATE1","n":1}');
+  const oracle = await startOracle({ labs: await serveLabFolders([lab]) });
+  onTestFinished(() => oracle.stop());
+  const link = `${oracle.url}/#verify?lab=${basename(lab)}&scenario=a`;
+  const { page } = await openPage({ context }, link);
+  await page.getByRole("heading", { name: "Check a dump of suite-" }).waitFor();
+  for (const [n, verdict] of [
+    [1, /^MATCH/],
+    [2, /^MISMATCH/],
+  ] as const) {
+    await dropFile(page, "out.json", Buffer.from(`{"token":"PRIVATE2","n":${n}}`));
+    await page.getByRole("heading", { name: verdict }).waitFor();
+    await page.getByText("URL contains your dump").waitFor();
+    expect(await page.getByRole("button", { name: "Show the bytes" }).count()).toBe(0);
+    expect(await page.locator(".result").innerText()).not.toContain("PRIVATE");
+  }
+});
+
 test("any case of a large suite can be found, and shows its input and command", async () => {
   const lab = mkdtempSync(join(tmpdir(), "suite-"));
   onTestFinished(() => rmSync(lab, { recursive: true }));

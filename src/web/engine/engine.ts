@@ -106,6 +106,8 @@ export const HANDLERS = {
 
   verify_served: lazyHandler(async () => (await import("./served_labs.ts")).verifyServedRun),
 
+  hides_bytes: lazyHandler(async () => (await import("./served_labs.ts")).hidesBytes),
+
   async served_bytes({ report, bytes }: { readonly report: Report; readonly bytes: Uint8Array }) {
     const { compareWithAnswer } = await import("./served_labs.ts");
     const { findings, layout, ignored } = await compareWithAnswer(report, bytes);

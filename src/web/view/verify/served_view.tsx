@@ -106,6 +106,20 @@ function ServedBytes({ report, file: { id, bytes } }: { report: Report; file: Su
   const { result, error, isPending } = useJob(
     isShown ? { key, run: (engine) => engine("served_bytes", { report, bytes }) } : null,
   );
+  const { dump, files } = useSession().page;
+  const hides = useJob({
+    key: jobKey("hides bytes", report.lab, report.scenario),
+    run: (engine) => engine("hides_bytes", { report }),
+  });
+  if (hides.result === null) return <Alert text={describeJobError(hides.error)} />;
+  if (hides.result) {
+    return (
+      <p class="hint">
+        The bytes aren't shown, because a value that the lab doesn't compare may be a secret.
+        {(dump ?? files) !== null && " This page's URL contains your dump with those values."}
+      </p>
+    );
+  }
   const isInexact = report.verdict === "match" && report.expected.sha256 !== report.actual.sha256;
   return (
     <div aria-busy={isPending}>
