@@ -117,8 +117,6 @@ export interface Tree {
   isPacked?(node: number): boolean;
   /** Whether a record or list is treated as a single value because it is nested too deeply. */
   isDeep?(node: number): boolean;
-  /** Whether a value is text that may hold fields, but wasn't parsed: a stray line or a ragged row. */
-  isUnparsed?(node: number): boolean;
 }
 
 /**

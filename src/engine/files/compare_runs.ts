@@ -7,6 +7,7 @@ import { describePlace } from "../../report/files/difference_messages.ts";
 import { orderDocument } from "../../report/files/order_messages.ts";
 import { visible } from "../../report/text_parts/visible.ts";
 import { compareLabDumps } from "../custom_labs/check_custom.ts";
+import { maskFindings } from "../custom_labs/secrets/masked_findings.ts";
 
 const LISTED_NAMES = 8;
 
@@ -33,8 +34,12 @@ export async function changedBetween(
   settings: CompareSettings = { ignoredPaths: [], spans: [] },
 ): Promise<RunVariation | null> {
   if (agree(layout, dump, again)) return null;
-  const findings = await compareLabDumps([dump, again], layout, settings);
-  if (findings.comparison.verdict === "match") return null;
+  const compared = await compareLabDumps([dump, again], layout, settings);
+  const { comparison } = compared;
+  if (comparison.verdict === "match") return null;
+  // A path may hold a secret. The byte comparison only supplies the numbers of lines.
+  const masked = await maskFindings(compared, { ...settings, arePeers: true }, false);
+  const findings = { ...masked, comparison };
   const { folder } = findings;
   if (folder === undefined) return describeVariation(findings);
   const { path, sides } = folder.wrong;

@@ -6,6 +6,7 @@ import {
 } from "../../custom_labs/golden/digest_list.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import type { Report } from "../../report/schema.ts";
+import { unmaskedOf, withUnmasked } from "../../report/unmasked.ts";
 import type { Case, Cross } from "../exam.ts";
 import { type CaseOutputs, givenOutput, type Output } from "../executions/outputs.ts";
 import { type CaseVerdict, decideCase, type ProgramTraits } from "../verdict/decide_case.ts";
@@ -128,11 +129,17 @@ async function findFirstFields<P extends PeerOutputs>(
   for (const from of peers) {
     for (const peer of peers.filter((other) => other !== from)) {
       const { report = null, digests } = (await comparePair(from, peer, rules, new Set())) ?? {};
-      const pair = { from: from.name, name: peer.name };
-      const fields = firstFieldNames(report);
-      const shown = digests?.has_equal_end ? [DIGESTS_FIELD] : shownFieldNames(report);
-      if (fields.length > 0) first_fields.push({ ...pair, fields });
-      if (shown.length > 0) shown_fields.push({ ...pair, fields: shown });
+      const addPair = (pairs: typeof first_fields, namesOf: typeof firstFieldNames) => {
+        const pairOf = (source: typeof report) => ({
+          from: from.name,
+          name: peer.name,
+          fields: namesOf(source),
+        });
+        const pair = pairOf(report);
+        if (pair.fields.length > 0) pairs.push(withUnmasked(pair, pairOf(unmaskedOf(report))));
+      };
+      addPair(first_fields, firstFieldNames);
+      addPair(shown_fields, digests?.has_equal_end ? () => [DIGESTS_FIELD] : shownFieldNames);
     }
   }
   return {

@@ -1,5 +1,6 @@
 import { chooseFilesFinding } from "../../report/dump/verdict_text.ts";
 import type { Report } from "../../report/schema.ts";
+import { unmaskedOf } from "../../report/unmasked.ts";
 import { isDigestsFailure } from "../case_facts.ts";
 import type { Case, Cross, RunFailure } from "../exam.ts";
 import { contradictsKnownResult } from "./known_results.ts";
@@ -22,6 +23,8 @@ export interface Standing {
   readonly fields: readonly string[];
   /** Further names: the path that the report shows, such as `line[3].hp`, or `(rejected)`. */
   readonly shownFields: readonly string[];
+  /** Those of these names that reports mask, and that a list therefore mustn't get. */
+  readonly maskedFields?: readonly string[];
   /** Whether a final state differs, but there was no dump to compare. */
   readonly lacksDump?: boolean;
   /** How the program crashed, such as `(SIGSEGV)`. Only an entry with this very field covers it. */
@@ -79,12 +82,11 @@ export function standingOf(result: Case | null): Standing {
 export function standingOfReport(report: Report | null): Standing {
   const lacksDump =
     report !== null && report.verdict !== "match" && report.actual.size_bytes === null;
-  return {
-    kind: "failed",
-    fields: firstFieldNames(report),
-    shownFields: shownFieldNames(report),
-    lacksDump,
-  };
+  const fields = firstFieldNames(unmaskedOf(report));
+  const shownFields = shownFieldNames(unmaskedOf(report));
+  const printed = [...firstFieldNames(report), ...shownFieldNames(report)];
+  const maskedFields = [...fields, ...shownFields].filter((name) => !printed.includes(name));
+  return { kind: "failed", fields, shownFields, maskedFields, lacksDump };
 }
 
 /** Whether an entry's FIELD is a {@link Standing.crash}. */
@@ -211,17 +213,24 @@ class Peers {
     );
     if (differing.length === 0 && !this.failsAlone(name)) return PASSED;
     // Either dump can supply the field's name, because a report may show the pair either way round.
-    const listFields = (pairs: Cross["first_fields"]) => [
-      ...differing.map((other) => fieldsBetween(pairs, other, name)),
-      ...differing.map((other) => fieldsBetween(pairs, name, other)),
+    const listPairs = (pairs: Cross["first_fields"]) => [
+      ...differing.map((other) => pairBetween(pairs, other, name)),
+      ...differing.map((other) => pairBetween(pairs, name, other)),
     ];
-    const fields = listFields(this.cross.first_fields).flat();
-    const shown = listFields(this.cross.shown_fields);
+    const [firstPairs, shownPairs] = [
+      listPairs(this.cross.first_fields),
+      listPairs(this.cross.shown_fields),
+    ];
+    const fields = firstPairs.flatMap((pair) => unmaskedOf(pair).fields);
+    const shown = shownPairs.map((pair) => unmaskedOf(pair).fields);
     if (!this.failsAlone(name) && shown.every((names) => names.includes(DIGESTS_FIELD)))
       return { kind: "failed", fields, shownFields: [DIGESTS_FIELD] };
     const shownFields = shown.flat().filter((field) => field !== DIGESTS_FIELD);
     const hasOtherState = differing.some((other) => this.hashOf(other) !== this.hashOf(name));
-    return { kind: "failed", fields, shownFields, lacksDump: hasOtherState && fields.length === 0 };
+    const printed = [...firstPairs, ...shownPairs].flatMap((pair) => pair.fields);
+    const maskedFields = [...fields, ...shownFields].filter((field) => !printed.includes(field));
+    const lacksDump = hasOtherState && fields.length === 0;
+    return { kind: "failed", fields, shownFields, maskedFields, lacksDump };
   }
 
   private hashOf(name: string): string | undefined {
@@ -229,6 +238,8 @@ class Peers {
   }
 }
 
-function fieldsBetween(pairs: Cross["first_fields"], from: string, name: string): string[] {
-  return pairs?.find((pair) => pair.from === from && pair.name === name)?.fields ?? [];
+function pairBetween(pairs: Cross["first_fields"], from: string, name: string) {
+  return (
+    pairs?.find((pair) => pair.from === from && pair.name === name) ?? { fields: [] as string[] }
+  );
 }

@@ -101,7 +101,9 @@ export async function compareRaw(
   );
   // Don't align reversed numbers, whose zeros would look like a shift.
   const isInPlace = observation?.kind === "byte-order";
-  const skipped = isSame ? "equal" : isInPlace ? "by-offset-is-as-good" : null;
+  // A masked report has no edits, because they would quote raw bytes.
+  const isMasked = settings.mayHoldSecret && text !== null && binary === null;
+  const skipped = isSame || isMasked ? "equal" : isInPlace ? "by-offset-is-as-good" : null;
   const mayBeMoved = text === null && first !== null && observation === null;
   return {
     read_as: areTexts ? "text" : "bytes",

@@ -43,6 +43,8 @@ export interface FormatSettings {
   /** Used to detect the format by extension. */
   readonly fileNames?: readonly [expected: string, actual: string];
   readonly listed?: number;
+  /** Set for a custom lab that leaves a value uncompared, which its reports must not quote. */
+  readonly mayHoldSecret?: boolean;
   /** For excerpts, the number of lines and bytes before them; absent for whole files. */
   readonly start?: { readonly line: number; readonly offset: number };
 }
@@ -99,6 +101,10 @@ export type FormatNote =
   | { readonly why: "ambiguous-table"; readonly separators: readonly string[] }
   /** The JSON is too deeply nested, so it was compared line by line. */
   | { readonly why: "too-deep" }
+  /** A report masks words that may be copies of an uncompared value. */
+  | { readonly why: "masked-words" }
+  /** A report hides values in a format that can't be masked. */
+  | { readonly why: "hidden-values" }
   /** The search for inserted and missing lines or elements stopped early. */
   | { readonly why: "given-up" };
 
@@ -114,15 +120,10 @@ export interface ParsedText {
   readonly scope: SelectionScope;
 }
 
-/** Returns a range of a text's bytes as a report may quote them; by default, all of them. */
-export interface QuotedText {
-  quote(start?: number, end?: number): Uint8Array;
-}
-
 export interface DiffPass {
   readonly diff: Diff;
   readonly parsed: readonly [expected: ParsedText, actual: ParsedText];
-  readonly values: WrongValues;
+  readonly values: Pick<WrongValues, "list" | "isAll">;
   /** Where the lines differ; null unless the format is line-based. */
   readonly places: LineTracker | null;
 }
@@ -135,8 +136,8 @@ export interface FormatDiff extends DiffPass {
   /** The name in the table of formats. */
   readonly format: string;
   readonly contents: Contents;
-  /** Set if the `contents` may hold secrets, and must be quoted through these. */
-  readonly masked?: readonly [QuotedText, QuotedText];
+  /** Set if the `contents` may hold secrets: each side's lines that may be quoted, by their offset. */
+  readonly maskedLines?: readonly ReadonlyMap<number, Uint8Array>[];
   /** The ignored parts of lines. */
   readonly masks: readonly string[];
   /** The byte changes from a line diff; null if there are too many, or if lines are reordered. */

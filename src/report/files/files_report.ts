@@ -192,6 +192,7 @@ function firstDivergence({
   base,
   layout,
   text,
+  hidesFirst,
 }: FilesFindings): Report["first_divergence"] {
   const wrong = layout?.wrong ?? null;
   const { kind = "", culprit = null } = wrong ?? {};
@@ -214,7 +215,7 @@ function firstDivergence({
   }
   const place = text && formatPlace(text, comparison.verdict, offset);
   if (place !== null) return { ...moved, ...place };
-  if (text?.masked) return { ...moved, ...maskedValues(text) };
+  if (hidesFirst) return { ...moved, ...maskedValues(text) };
   // Extra or missing lines are quoted, so they need no hex dump.
   if (text?.places?.first && text.start === null && comparison.verdict !== "mismatch") {
     return { ...moved, context: [] };

@@ -165,6 +165,10 @@ export function describeNote(note: FormatNote): string {
       return `compared as text: the separator may be ${note.separators.map((separator) => quoted(separator)).join(" or ")}; add a header row of plain names`;
     case "too-deep":
       return "compared as text: the JSON is nested too deeply to compare its values";
+    case "masked-words":
+      return "*** also masks words that may be a copy of a value that isn't compared; assay diff shows the files as they are";
+    case "hidden-values":
+      return "some values are hidden, because they may contain a field that isn't compared";
     case "given-up":
       return "too many differences to find every insertion and deletion; the rest was compared by position";
   }

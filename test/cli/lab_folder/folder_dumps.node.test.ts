@@ -133,3 +133,30 @@ test("a name under only that no file has is refused", async () => {
   const { code, stderr } = await runCli(["exam", "--lab", lab, "--program", program]);
   expect([code, stderr]).toEqual([2, expect.stringContaining('"only" lists "maen"')]);
 });
+
+test.each<[string, Files, string]>([
+  ["ignore: [t]", { "b.log": "got PRIVATE2\n" }, 'in b.log, line[1] is "got ***"'],
+  ["ignore: [a.json]", { "b.log": "got PRIVATE2\n" }, 'in b.log, line[1] is "got ***"'],
+  ["ignore: [t]", { "a.json": "{'t': 'PRIVATE'}" }, "{'t': ***}"],
+  ["ignore: [t]", { "PRIVATE2.log": "" }, "***.log is there, but not expected"],
+  ["ignore: [t]", { "configuration.txt": "b" }, "in configuration.txt, "],
+])("with %s, the report on %j masks a token from any file", async (options, changed, shown) => {
+  const files = (t: string) => ({
+    "a.json": JSON.stringify({ t }),
+    "b.log": "ok\n",
+    "configuration.txt": "a",
+  });
+  const { lab, ...reports } = await examineFiles(options, files("PRIVATE1"), {
+    ...files("PRIVATE2"),
+    ...changed,
+  });
+  expect(reports.text).toContain(shown);
+  expect(JSON.stringify(reports)).not.toMatch(/PRIVATE|50524956415445/);
+});
+
+test("an ignored file stays hidden if the output isn't a folder", async () => {
+  const { lab } = await record("ignore: [key]", writerOf({ key: "PRIVATE\n", z: "1" }));
+  const reports = await examine(lab, `echo other >"$1"`);
+  expect(JSON.parse(reports.json).totals.failed).toBe(1);
+  expect(JSON.stringify(reports)).not.toMatch(/PRIVATE|50524956415445/);
+});

@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
@@ -74,31 +75,56 @@ describe("a planted token", () => {
     editLines((lines, at) => lines.toSpliced(at, 0, "\n", "done\n")),
     editLines((lines, at) => lines.with(at, `[${lines[at]?.trim()}]\n`)),
     editLines((lines) => lines.toReversed()),
+    editLines((lines) => lines.toSpliced(-2, 2, ...lines.slice(-2).toReversed())),
+    (_, __, token) => `error: refused ${token}\n`,
+    (text, _, token) => text.replace("quota", token),
   ];
   const token = fc.stringMatching(/^[Q-Z]{5}[1-9][Q-Z]{5}[1-9][Q-Z]{4}$/);
   const tokens = fc.uniqueArray(token, { minLength: 8, maxLength: 8 });
 
-  test.each(Object.keys(FORMATS))("in damaged %s is in no report", async (extension) => {
-    const [options, print] = FORMATS[extension];
+  // A part of a token is a leak too, and so are its bytes in hex.
+  const leak = /[Q-Z]{3}[1-9][Q-Z]{2}|(5[1-9a]){3}3[1-9](5[1-9a]){2}/;
+
+  async function drawPairs(extension: string): Promise<Pair[]> {
+    const [, print] = FORMATS[extension];
     const samples = await fc.sample(
       fc.tuple(tokens, fc.nat(9999), fc.boolean()),
       2 * DAMAGES.length,
     );
-    const pairs = samples.map(([all, n, isFresh], i): Pair => {
+    return samples.map(([all, n, isFresh], i): Pair => {
       const printed = isFresh ? all.slice(4) : all.slice(0, 4);
       const damage = DAMAGES[i % DAMAGES.length];
       return [print(all.slice(0, 4)), damage(print(printed), n, printed[0])];
     });
-    const reports = await examine(...labOf(options, extension, pairs));
+  }
+
+  function expectNoLeak(reports: Record<string, string>): void {
     expect(JSON.parse(reports.json).totals.failed).toBeGreaterThan(1.5 * DAMAGES.length);
-    // A part of a token is a leak too, and so are its bytes in hex.
-    const leak = /[Q-Z]{3}[1-9][Q-Z]{2}|(5[1-9a]){3}3[1-9](5[1-9a]){2}/;
     const lines = Object.values(reports).join("\n").split("\n");
     expect(lines.filter((line) => leak.test(line))).toEqual([]);
+  }
+
+  test.each(Object.keys(FORMATS))("in damaged %s is in no report", async (extension) => {
+    const [options] = FORMATS[extension];
+    expectNoLeak(await examine(...labOf(options, extension, await drawPairs(extension))));
+  });
+
+  test.each(Object.keys(FORMATS))("in damaged %s is in no report of --cross", async (extension) => {
+    const pairs = await drawPairs(extension);
+    // Each program is the damaged one in half of the cases, and the lab has no expected output.
+    const outputs = pairs.flatMap((pair, i) =>
+      (i < DAMAGES.length ? pair : pair.toReversed()).map((text, side) => [`${i}.${side}`, text]),
+    );
+    const table = pairs.map((_, i) => `${i}\tcase-${i}\n`).join("");
+    const config = `output: stdout\n${FORMATS[extension][0]}`;
+    const lab = writeLab(config, { "cases.tsv": table, ...Object.fromEntries(outputs) });
+    const other = script(temporaryFolder(), "other.sh", `cat '${lab}'/"$1".1`);
+    expectNoLeak(await examine(lab, `cat '${lab}'/"$1".0`, ["--cross", "--program", other]));
   });
 });
 
-const LONG = "x".repeat(5000);
+const LONG = "x ".repeat(2500);
+const EXPLANATION = "assay diff shows the files as they are";
 
 test.each<[string, string, string, string, string, string[]]>([
   [
@@ -147,7 +173,7 @@ test.each<[string, string, string, string, string, string[]]>([
     "json",
     '{"t":"PRIVATE-old","a":"a PRIVATE-old"}',
     '{"t":"PRIVATE-new","a":"a PRIVATE-new"}',
-    ["differ only in the part shown as ***"],
+    ['a is "a ***", expected "a ***"', EXPLANATION],
   ],
   [
     "the end of a long value",
@@ -155,7 +181,7 @@ test.each<[string, string, string, string, string, string[]]>([
     "json",
     `{"t":"PRIVATE${LONG}PRIVATE","a":"${LONG}"}`,
     `{"t":1,"a":"${LONG}PRIVATE${LONG}PRIVATE end"}`,
-    ['xxx*** end"'],
+    ['x x *** end"'],
   ],
   [
     "a compared field with an ignored one's name",
@@ -169,7 +195,7 @@ test.each<[string, string, string, string, string, string[]]>([
     "the compared words of invalid JSON",
     "ignore: [t]",
     "json",
-    '{"id":"abcd1234","t":"PRIVATE"}',
+    '{"id":"abcd1234","t":"PRIVATE11"}',
     '{"id":"abcd1234","t":"PRIVATE" "x":PRIVATE99}',
     ['{"id":"abcd1234","t":*** "x":***}', `unexpected '"x"' after "***"`],
   ],
@@ -202,14 +228,102 @@ test.each<[string, string, string, string, string, string[]]>([
     "the key of an element under only",
     'only: ["s[].n"]',
     "json",
-    '{"s":[{"id":"first-one","n":1},{"id":"second-one","n":2}]}',
-    '{"s":[{"id":"second-one","n":2}]}',
-    ['s[id="first-one"] is missing'],
+    '{"s":[{"id":"first","n":1},{"id":"second","n":2}]}',
+    '{"s":[{"id":"second","n":2}]}',
+    ['s[id="first"] is missing'],
+  ],
+  [
+    "no key that may be a secret",
+    'only: ["s[].n"]',
+    "json",
+    '{"s":[{"id":"PRIVATE1","n":1},{"id":"PRIVATE2","n":2}]}',
+    '{"s":[{"id":"PRIVATE2","n":2}]}',
+    ['s[id="***"] is missing', EXPLANATION],
+  ],
+  [
+    "which row has moved",
+    "ignore: [t]",
+    "csv",
+    "n,t\n1,PRIVATE1\n2,PRIVATE2\n3,PRIVATE3\n",
+    "n,t\n2,PRIVATE2\n1,PRIVATE1\n3,PRIVATE3\n",
+    ["1 has moved: line["],
+  ],
+  [
+    "the expected digest beside a token, and why the wrong one is masked",
+    "ignore: [t]",
+    "json",
+    '{"t":"PRIVATE1","a":"5d41402abc4b"}',
+    '{"t":"PRIVATE2","a":"7d793037a076"}',
+    ['a is "***", expected "5d41402abc4b"', EXPLANATION],
+  ],
+  [
+    "words that aren't long",
+    "ignore: [t]",
+    "json",
+    '{"t":"PRIVATE1","a":""}',
+    '{"t":"PRIVATE2","a":"user_not_found 2026-03-01T10 abc1234 elevenchars twelveletter"}',
+    ['a is "user_not_found 2026-03-01T10 abc1234 elevenchars ***"'],
+  ],
+  [
+    "no token inside a longer word that the lab compares",
+    "ignore: [t]",
+    "json",
+    '{"t":"Bearer PRIVATE1","a":"/v1/PRIVATE1 1"}',
+    '{"t":"Bearer PRIVATE1","a":"/v1/PRIVATE1 2"}',
+    ['a is "/v1/*** 2", expected "/v1/*** 1"'],
+  ],
+  [
+    "no card number, but a shorter number",
+    'ignore: ["t[]"]',
+    "json",
+    '{"t":[1,2],"a":""}',
+    '{"t":[400012345678,40001234567],"a":"400012345678, 40001234567"}',
+    ['a is "***, 40001234567"'],
+  ],
+  [
+    "no value after an ignored field's name",
+    "ignore: [t]",
+    "json",
+    '{"t":"PRIVATE","n":1}',
+    "{'T': 'PRIVATE', 'n': 1}",
+    ["{'T': ***, 'n': 1}"],
+  ],
+  [
+    "no token that is a field's name",
+    "ignore: [t]",
+    "json",
+    '{"t":"PRIVATE1","m":{"PRIVATE1":1,"b":2}}',
+    '{"t":"PRIVATE1","m":{"b":2,"PRIVATE1":1}}',
+    ['"***" should come before "b"'],
   ],
 ])("a report shows %s", async (_, options, extension, expected, actual, shown) => {
   const reports = await examinePair(options, extension, expected, actual);
   for (const text of shown) expect(reports.text).toContain(text);
   expect(JSON.stringify(reports)).not.toMatch(/PRIVATE|50524956415445/);
+});
+
+test.each(["2026-03-01", "01/Mar/2026", "20260301T100000Z", "10:00:00.123", "1772359200"])(
+  "an ignored %s masks nothing else",
+  async (time) => {
+    const pair = [`{"t":"${time}","a":""}`, `{"t":"${time}","a":"${time} 7d793037a076"}`] as const;
+    const { text } = await examinePair("ignore: [t]", "json", ...pair);
+    expect(text).toContain(`a is "${time} 7d793037a076"`);
+    expect(text).not.toContain(EXPLANATION);
+  },
+);
+
+test("a secret from the far end of a long log is masked", async () => {
+  const log = (last: string, first = "") =>
+    `start ${first}\n${"tick t=1\n".repeat(80_000)}end t=${last}\n`;
+  const { text } = await examinePair("ignore: [t=]", "log", log("1"), log("PRIV.ATE", "PRIV.ATE"));
+  expect(text).toContain('line[1] is "start ***"');
+});
+
+test("a nondeterministic program's token isn't named as a field that changed", async () => {
+  const [lab] = labOf("ignore: [t]", "json", [['{"t":"PRIVATE0","m":{}}', ""]]);
+  const reports = await examine(lab, `printf '{"t":"PRIVATE%04d","m":{"PRIVATE%04d":1}}' $$ $$`);
+  expect(reports.text).toContain("nondeterministic");
+  expect(JSON.stringify(reports)).not.toContain("PRIVATE");
 });
 
 test.each(["ignore: [t]", "only: [n]"])("with %s, an extra line is blamed", async (options) => {
@@ -250,4 +364,48 @@ test("a lab of flags is masked too, also with --cross, but assay diff isn't", as
   }
   const files = [join(lab, "golden/one.bin"), write(folder, "wrong.json", wrong)];
   expect((await runCli(["diff", ...files, "--lab", lab])).stdout).toContain("PRIVATE");
+});
+
+describe.each([
+  ["an exam", false],
+  ["--cross", true],
+])("in %s, a known-failing list", (_, isCross) => {
+  async function examineWith(entry: string, ...more: string[]) {
+    const output = (n: number) => `echo '{"t":"PRIVATE1","m":{"PRIVATE1":${n}}}'`;
+    const lab = writeLab("ignore: [t]\noutput: stdout", { "cases.tsv": "--x\tone\n" });
+    const folder = temporaryFolder();
+    const right = ["--program", script(folder, "right.sh", output(1))];
+    await runCli(["record", "--lab", lab, ...right]);
+    const list = write(folder, "known.txt", entry);
+    const options = ["--known-failing", list, ...(isCross ? ["--cross", ...right] : []), ...more];
+    const reports = await examine(lab, output(2), options);
+    const { outcome } = JSON.parse(reports.json).cases[0];
+    return { reports, outcome, list: readFileSync(list, "utf8") };
+  }
+
+  test("is matched against the unmasked path", async () => {
+    const { reports, outcome } = await examineWith("one m.PRIVATE1\n");
+    expect(outcome).toBe("known-failing");
+    expect(JSON.stringify(reports)).not.toContain("PRIVATE");
+    expect((await examineWith("one m.PRIVATE2\n")).outcome).toBe("failed");
+  });
+
+  test.each([
+    ["", /one\n$/],
+    ["one other\n", /one \*\n$/],
+  ])("with %j gets no masked field from an update", async (entry, updated) => {
+    const { reports, list } = await examineWith(entry, "--update-known-failing");
+    expect(list).toMatch(updated);
+    expect(JSON.stringify([reports, list])).not.toContain("PRIVATE");
+  });
+});
+
+test("--cross asks for event logs only if the lab compares every value", async () => {
+  const body = (n: number) =>
+    `case $* in *--events) echo PRIVATE${n};; --x) echo '{"t":1,"n":${n}}';; *) exit 2;; esac`;
+  const other = ["--cross", "--program", script(temporaryFolder(), "other.sh", body(1))];
+  const cross = (options: string) =>
+    examine(writeLab(`output: stdout\n${options}`, { "cases.tsv": "--x\tone\n" }), body(2), other);
+  expect((await cross("")).text).toContain("PRIVATE2");
+  expect(JSON.stringify(await cross("ignore: [t]"))).not.toMatch(/PRIVATE|--events/);
 });

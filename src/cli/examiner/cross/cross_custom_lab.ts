@@ -87,7 +87,7 @@ export function folderCrossLab(context: CustomLabContext): CrossLab<FolderCase> 
         { name: actual.name },
         reproduce,
         undefined,
-        settings,
+        { ...settings, arePeers: true },
       );
       return differenceIn({ report, is_swapped: isSwapped });
     },

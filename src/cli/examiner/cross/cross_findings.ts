@@ -108,7 +108,9 @@ async function compareLogsOfPair<TCase extends NamedCase>(
     programs.filter((program) => program.name === name);
   const [odd] = named(pair.name);
   let first: LogFindings | undefined;
-  for (const run of lab.settings.without.includes("events") ? [] : runs) {
+  // A log can't be masked, and a program that overlooks --events prints its dump instead.
+  const skipsLogs = lab.settings.without.includes("events") || lab.settings.hidesOutputs;
+  for (const run of skipsLogs ? [] : runs) {
     if (interruption.isOver || odd === undefined || run.input !== undefined) break;
     const compared = await compareEventLogs(pair.peers.flatMap(named), odd, run);
     // Discard the comparison if Ctrl-C killed the programs.

@@ -172,10 +172,11 @@ export function coversField({ field }: Pick<KnownEntry, "field">, standing: Stan
   return names.flatMap(spellingsOfField).some(globMatcher(field));
 }
 
-/** Chooses the FIELD that pins a failure; null if nothing is known about it. */
+/** Chooses the FIELD that pins a failure; null if it has no name that may be written. */
 export function chooseField(standing: Standing): string | null {
-  const { crash, shownFields, fields } = standing;
-  const covers = (name: string) => coversField({ field: patternOf(name) }, standing);
+  const { crash, shownFields, fields, maskedFields = [] } = standing;
+  const covers = (name: string) =>
+    !maskedFields.includes(name) && coversField({ field: patternOf(name) }, standing);
   return crash ?? [...shownFields, ...fields].find(covers) ?? null;
 }
 

@@ -240,10 +240,6 @@ export class JsonTree implements Tree {
     return this.scan.textLines.size > 0 && this.scan.textLines.has(node);
   }
 
-  isUnparsed(node: number): boolean {
-    return this.isText(node) || this.isDeep(node);
-  }
-
   isDeep(node: number): boolean {
     return this.scan.deep.size > 0 && this.scan.deep.has(node);
   }

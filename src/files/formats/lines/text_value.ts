@@ -17,6 +17,13 @@ export function textEnd(bytes: Uint8Array, start: number, end: number): number {
   return end - 2 >= start && bytes[end - 2] === RETURN ? end - 2 : end - 1;
 }
 
+/** The text of the line that contains `offset`, and where the `next` line starts. */
+export function lineAround(bytes: Uint8Array, offset: number): Span & { readonly next: number } {
+  const start = bytes.subarray(0, offset).lastIndexOf(LINE_FEED) + 1;
+  const next = bytes.indexOf(LINE_FEED, offset) + 1 || bytes.length;
+  return { start, end: textEnd(bytes, start, next), next };
+}
+
 /** Stands in for a masked part. It is outside the byte range, so it never equals any text. */
 const MASKED_PART_TAG = -4;
 

@@ -80,3 +80,14 @@ const BEGINNING = String.raw`(?=[\dA-Z])(?<!\d)(?=${FIRST_CHARACTERS.join("|")})
  * count of seconds, or part of a MAC address. Without a date, a comma or sign ends the match.
  */
 export const TIMESTAMP = String.raw`${BEGINNING}(?:(?:(?<!\w|::|\b[\da-fA-F]{1,4}:)|${AFTER_COLOUR})(?:${FORMS.join("|")})|${GLOG})(?!\w|:[\da-fA-F]{2}\b)`;
+
+const DATE = String.raw`\d{4}[-/.]\d\d?[-/.]${DAY}|(?:${DAY}|${MONTH})[-/. ](?:${DAY}|${MONTH}),?[-/. ](?:\d\d){1,2}`;
+const DATE_OR_TIME = new RegExp(
+  String.raw`^(?:${TIMESTAMP}|(?:${DATE})(?:[T ]\d\d?:\d\d${ZONE})?)$`,
+);
+
+/** Whether a text is only a timestamp, or a date with at most hours and minutes. */
+export function isDateOrTime(text: string): boolean {
+  // The large pattern takes milliseconds to compile, which most tokens don't need.
+  return /\d[-/.:, T]/.test(text) && DATE_OR_TIME.test(text);
+}
