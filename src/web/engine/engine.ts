@@ -106,7 +106,7 @@ export const HANDLERS = {
 
   verify_served: lazyHandler(async () => (await import("./served_labs.ts")).verifyServedRun),
 
-  hides_bytes: lazyHandler(async () => (await import("./served_labs.ts")).hidesBytes),
+  hides_bytes: lazyHandler(async () => (await import("./served_labs.ts")).hidesCaseBytes),
 
   async served_bytes({ report, bytes }: { readonly report: Report; readonly bytes: Uint8Array }) {
     const { compareWithAnswer } = await import("./served_labs.ts");

@@ -10,7 +10,7 @@ import { isJoinedFolder } from "../../files/folder_dump.ts";
 import { hideEnclosing, withoutRawBytes } from "./hidden_values.ts";
 import { type MarkedText, markText } from "./marked_text.ts";
 import { type Masker, maskDiff } from "./masked_diff.ts";
-import { maskQuotes, type Quote, quoteOf } from "./masked_quotes.ts";
+import { cutQuote, maskQuotes, type Quote } from "./masked_quotes.ts";
 
 /** The settings for a text of which everything is compared, and of which nothing is. */
 const ALL_COMPARED: CompareSettings = { ignoredPaths: [], spans: [], as: "text" };
@@ -68,10 +68,10 @@ function buildMasker(
   show: (quote: Quote) => Uint8Array,
 ): Masker {
   return {
-    range: (side, start, end) => show(quoteOf(outputs[side][0], start, end)),
+    range: (side, start, end) => show(cutQuote(outputs[side][0], start, end)),
     name(name) {
       const bytes = losslessBytes(name);
-      const masked = show(quoteOf({ bytes, marks: new Uint8Array(bytes.length) }));
+      const masked = show(cutQuote({ bytes, marks: new Uint8Array(bytes.length) }));
       return areEqual(masked, bytes) ? name : losslessText(masked);
     },
   };

@@ -35,7 +35,7 @@ const MARGIN = 2 * HEAD_LENGTH;
 const SUSPECT = 2;
 const STARS = utf8Bytes("***");
 
-export function quoteOf({ bytes, marks }: MarkedBytes, start = 0, end = bytes.length): Quote {
+export function cutQuote({ bytes, marks }: MarkedBytes, start = 0, end = bytes.length): Quote {
   const [from, until] = [Math.max(0, start - MARGIN), end + MARGIN];
   const around = { bytes: bytes.subarray(from, until), marks: marks.slice(from, until) };
   return { ...around, start: start - from, end: end - from };
