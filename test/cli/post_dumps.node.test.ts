@@ -359,7 +359,7 @@ test("the job masks an ignored field, and a token in its command", async () => {
   const { stdout } = await job({ LAB: "secret", PROGRAM });
   expect(stdout).toContain("n is 7, expected 1");
   expect(stdout).toContain('  output    {"n": 7, "token": ***}');
-  expect(stdout).toContain('KEY="$KEY" ');
+  expect(stdout).toContain(`KEY="\${KEY:?}" `);
   expect(stdout).toContain("gave the same output");
   expect(stdout).not.toContain("SECRET");
 });
