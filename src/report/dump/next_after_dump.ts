@@ -2,6 +2,7 @@ import { AUTO } from "../../labs/parts/auto_data.ts";
 import { isEncodingOrTransport, isSure } from "../cause.ts";
 import { IF_SPECIFICATION } from "../course/course_messages.ts";
 import { describeDecidingScenario } from "../diagnosis/diagnosis_messages.ts";
+import { isPreviousRecording } from "../files/custom_lab.ts";
 import {
   lacksExpectedDump,
   suggestComparingDump,
@@ -51,7 +52,7 @@ export function suggestAfterDump(
 ): SuggestedStep | null {
   const { verdict, first_divergence: divergence, diagnosis, files, provenance } = report;
   const [cause, ...others] = summary.causes;
-  if (verdict === "match") return null;
+  if (verdict === "match" || isPreviousRecording(report)) return null;
   if (report.guess?.is_unconfirmed) return suggestConfirmingGuess(report);
   // The advice about stderr applies only to labs, where the dump is a program's stdout.
   const isLabDump = files === undefined || provenance !== "given";

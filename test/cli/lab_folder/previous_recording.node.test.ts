@@ -83,7 +83,9 @@ describe("after a change was recorded", () => {
     expect(report).toMatch(/byte 0: version is 111, expected 110/);
     expect(report).toContain('Row "version"\n');
     expect(report).toMatch(CAUSE);
-    expect(await verify(`--sha256=${sha256("o1")}`)).toMatch(CAUSE);
+    const onHash = await verify(`--sha256=${sha256("o1")}`);
+    expect(onHash).toMatch(CAUSE);
+    expect(onHash).not.toMatch(/^ +next /m);
   });
 
   test("any other wrong dump keeps the advice", async () => {
@@ -131,12 +133,14 @@ describe("after a change was recorded", () => {
   });
 });
 
-test("a passing --cross lists no hashes if a large lab has them all", async () => {
+test("--cross lists neither all hashes nor all crashes of a large recorded lab", async () => {
   const cases = Array.from({ length: 51 }, (_, i) => `-n ${i}\tcase${i}\n`).join("");
   const lab = writeLab("", { "cases.tsv": cases });
-  const programs = ["--program", port("n"), "--program", `env ${port("n")}`, "--names=a,b"];
-  const cross = async () => (await runCli(["exam", "--lab", lab, "--cross", ...programs])).stdout;
+  const options = ["--lab", lab, "--cross", "--names=a,b", "--program", port("n"), "--program"];
+  const cross = async (other = `env ${port("n")}`) =>
+    (await runCli(["exam", ...options, other])).stdout;
   expect(await cross()).toContain(sha256("n50"));
   await record(lab, port("n"));
   expect(await cross()).not.toContain(sha256("n50"));
+  expect(await cross(script(folder, "crash.sh", "exit 139"))).toContain("\nand 39 more\n");
 });
