@@ -38,40 +38,45 @@ export async function maskFindings(
     await markOutput(0, text, findings, settings, runContext),
     await markOutput(1, text, findings, settings, runContext),
   ] as const;
-  const quoteAll = (show: (quote: Quote) => Uint8Array) => {
+  const quoteAll = (show: QuoteHandler) => {
     const mask = buildMasker(outputs, show);
-    // A case with an input also shows both outputs, which the note must explain too.
-    if (hasInput) for (const side of [0, 1] as const) mask.range(side, 0, LIMITS.shown_input_bytes);
+    // A case with an input also shows its short outputs, which the note must explain too.
+    for (const side of hasInput && !folder ? ([0, 1] as const) : []) {
+      const { length } = text.contents[side].bytes;
+      if (length <= LIMITS.masked_output_bytes) mask.range(side, 0, LIMITS.shown_input_bytes);
+    }
     const wrong = folder && { ...folder.wrong, path: mask.name(folder.wrong.path) };
     return { text: maskDiff(text, mask), ...(wrong && { folder: { ...folder, wrong } }) };
   };
   // Collect the quotes in a dry run, so that one search of the outputs serves them all.
-  const quotes: Quote[] = [];
-  quoteAll((quote) => {
-    quotes.push(quote);
+  const quotes = new Map<string, Quote>();
+  quoteAll((key, cut) => {
+    if (!quotes.has(key)) quotes.set(key, cut());
     return new Uint8Array();
   });
-  const masking = maskQuotes(quotes, outputs, settings, runContext?.counter);
+  const masking = maskQuotes([...quotes.values()], outputs, settings, runContext?.counter);
   const { texts, hasSuspect } = await runInSlices(masking, runContext);
-  let next = 0;
+  const masked = new Map([...quotes.keys()].map((key, i) => [key, texts[i]]));
   return {
     ...withoutRawBytes(findings),
-    ...quoteAll(() => texts[next++] as Uint8Array),
+    ...quoteAll((key) => masked.get(key) ?? new Uint8Array()),
     doubts: hasSuspect ? [...doubts, { why: "masked-words" }] : doubts,
   };
 }
 
 type Output = readonly [compared: MarkedText, ...others: MarkedText[]];
+/** Returns the text to show for a quote. Equal quotes have equal keys. */
+type QuoteHandler = (key: string, cut: () => Quote) => Uint8Array;
 
-function buildMasker(
-  outputs: readonly [Output, Output],
-  show: (quote: Quote) => Uint8Array,
-): Masker {
+function buildMasker(outputs: readonly [Output, Output], show: QuoteHandler): Masker {
   return {
-    range: (side, start, end) => show(cutQuote(outputs[side][0], start, end)),
+    range: (side, start, end) =>
+      show(`${side} ${start} ${end}`, () => cutQuote(outputs[side][0], start, end)),
     name(name) {
       const bytes = losslessBytes(name);
-      const masked = show(cutQuote({ bytes, marks: new Uint8Array(bytes.length) }));
+      const masked = show(`name ${name}`, () =>
+        cutQuote({ bytes, marks: new Uint8Array(bytes.length) }),
+      );
       return areEqual(masked, bytes) ? name : losslessText(masked);
     },
   };
