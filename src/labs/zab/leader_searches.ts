@@ -1,4 +1,4 @@
-import { nounWithIdsOrCount } from "../../base/text/lists.ts";
+import { joinList, nounWithIdsOrCount } from "../../base/text/lists.ts";
 import { capitalise } from "../../base/text/sentences.ts";
 import type { ElectionListener } from "../cluster/cluster_narration.ts";
 import type { Episode, NodeRows } from "../parts/narration.ts";
@@ -102,11 +102,7 @@ function episodeOfVictory(
     nodes: [...new Set([node, ...searches.map((search) => search.node)])].sort((a, b) => a - b),
     title: `Epoch ${epoch}: node ${node} is elected${isAccepted ? "" : ", but no majority accepts the epoch"}`,
     sentences: [
-      ...groupByStart(searches)
-        .slice(0, 1)
-        .map(
-          (start) => `${nodesThat("look", start)} for a leader, starting in tick ${start.tick}.`,
-        ),
+      ...describeSearch(groupByStart(searches)),
       `Node ${node} has a majority of the votes in tick ${tick}.`,
     ],
   };
@@ -145,6 +141,17 @@ function groupByStart(searches: readonly Search[]): Start[] {
     tick,
     ids: group.map(({ node }) => node),
   }));
+}
+
+/** Says in one sentence when each node starts looking. Returns none if no node does. */
+function describeSearch([first, ...later]: readonly Start[]): string[] {
+  if (first === undefined) return [];
+  const joins = later.map((start, i) => {
+    const nodes = i === 0 ? nodesThat("join", start) : nounWithIdsOrCount("node", start.ids);
+    return `${nodes.toLowerCase()} in tick ${start.tick}`;
+  });
+  const others = joins.length > 0 ? `; ${joinList(joins)}` : "";
+  return [`${nodesThat("look", first)} for a leader, starting in tick ${first.tick}${others}.`];
 }
 
 function nodesThat(verb: string, { ids }: Start): string {

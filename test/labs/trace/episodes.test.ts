@@ -273,9 +273,20 @@ test("a leader that is cut off is replaced, and looks for a leader", () => {
     "1181-1534 Node 4 looks for a leader",
   ]);
   expect(episodes.listed[3]?.sentences).toEqual([
-    "Node 2 looks for a leader, starting in tick 859.",
+    "Node 2 looks for a leader, starting in tick 859; node 3 joins in tick 910 and node 0 in tick 927.",
     "Node 3 has a majority of the votes in tick 931.",
   ]);
+});
+
+test("an election names every node that looks for a leader, including its winner", () => {
+  const { listed } = episodesOf(scenarioById(findLab("zab"), "K04"));
+  expect(listed.find(({ title }) => title.startsWith("Epoch 3"))).toMatchObject({
+    nodes: [1, 3, 4],
+    sentences: [
+      "Node 4 looks for a leader, starting in tick 958; node 1 joins in tick 1582 and node 3 in tick 1607.",
+      "Node 1 has a majority of the votes in tick 1610.",
+    ],
+  });
 });
 
 test("an episode says when a former leader joins the search", () => {
