@@ -9,6 +9,7 @@ import { zab } from "../../src/labs/zab/index.ts";
 import { CHANGED_CASES, readChangedZab, sha256Of } from "../support/changed_zab.ts";
 import { assetsOf, copyOf, dumpOfListed } from "../support/served_copy.ts";
 import { violations } from "./axe.ts";
+import { paste } from "./page_clock.ts";
 import { context } from "./pages.ts";
 
 test("a served lab comes first, and the old specification's dumps fail", {
@@ -195,4 +196,34 @@ test("any case of a large suite can be found, and shows its input and command", 
     .getByRole("button")
     .click();
   await page.getByText("there is no output to check").waitFor();
+});
+
+test("an exact title comes first, and a paste of it selects its case", async () => {
+  const lab = mkdtempSync(join(tmpdir(), "suite-"));
+  onTestFinished(() => rmSync(lab, { recursive: true }));
+  const config = 'assay: 1\nfiles: s.json\ncases: "[]"\nname: name\ninput: in\nexpected: out';
+  const titles = ["a / b c", "a / b", 'say / "hi"', "twin / x", "twin / x", "plain", "1/2"];
+  const cases = titles.map((name, i) => ({ name, in: `input ${i}`, out: i === 0 ? "1/2" : "ok" }));
+  writeFileSync(join(lab, "lab.yaml"), config);
+  writeFileSync(join(lab, "s.json"), JSON.stringify(cases));
+  const oracle = await startOracle({ labs: await serveLabFolders([lab]) });
+  onTestFinished(() => oracle.stop());
+  const query = new URLSearchParams({ lab: basename(lab), search: "a / b" });
+  const found = await (await fetch(`${oracle.url}/v1/lab-cases?${query}`)).json();
+  expect(found.cases.slice(0, 2).map(({ title }) => title)).toEqual(["a / b", "a / b c"]);
+
+  const { page } = await openPage({ context }, oracle.url);
+  const input = page.getByLabel("The input");
+  await page.getByLabel("Find a case").fill("a / b");
+  await page.keyboard.press("Enter");
+  await input.getByText("input 1").waitFor();
+  await paste(page, 'say / "hi"\n');
+  await input.getByText("input 2").waitFor();
+  // These may be the open case's output.
+  for (const text of ["twin / x", "plain", "1/2", "1/2\n"]) {
+    await paste(page, text);
+    await page.getByRole("heading", { name: /^MISMATCH the pasted text/ }).waitFor();
+    await page.goBack();
+    await input.getByText("input 2").waitFor();
+  }
 });

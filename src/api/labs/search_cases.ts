@@ -9,7 +9,10 @@ import { commandsFor } from "../../engine/custom_labs/check_served.ts";
 import { idInLab } from "../../labs/parts/suite.ts";
 import type { CaseMatches } from "../../report/links/case_matches.ts";
 
-/** Finds the cases whose name or title has every word of `search`, ignoring case. */
+/**
+ * Finds the cases whose name or title has every word of `search`, ignoring case. Those with exactly
+ * that name or title come first.
+ */
 export async function searchCases(
   lab: LabWithSource,
   search: string,
@@ -18,11 +21,12 @@ export async function searchCases(
   const findNamed = (wanted: string) => lab.cases.find(({ name }) => name === wanted);
   const named = findNamed(search) ?? findNamed(idInLab(lab, search));
   const words = idInLab(lab, search).toLowerCase().split(/\s+/);
-  const others = lab.cases.filter((testCase) => {
-    const text = `${testCase.name} ${testCase.place?.title ?? ""}`.toLowerCase();
-    return testCase !== named && words.every((word) => text.includes(word));
+  const titled = lab.cases.filter(({ place }) => search !== "" && place?.title.trim() === search);
+  const withWords = lab.cases.filter(({ name, place }) => {
+    const text = `${name} ${place?.title ?? ""}`.toLowerCase();
+    return words.every((word) => text.includes(word));
   });
-  const matches = named ? [named, ...others] : others;
+  const matches = [...new Set([...(named ? [named] : []), ...titled, ...withWords])];
   return {
     total: matches.length,
     cases: matches.slice(0, LIMITS.found_cases).map(listCase),

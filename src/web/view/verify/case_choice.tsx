@@ -30,7 +30,8 @@ export function CaseSearch({ lab, chosen }: { lab: string; chosen: string | null
   };
   const job = searchJob(lab, text.trim());
   const toEvent = ({ named, cases, total }: CaseMatches) => {
-    const only = named ?? (total === 1 ? cases[0] : null);
+    const titled = cases.filter(({ title }) => title.trim() === text.trim());
+    const only = named ?? (total === 1 ? cases[0] : titled.length === 1 ? titled[0] : null);
     return isFinal && only ? choose(only.name) : null;
   };
   const { latest, error, isPending } = useJob({ ...job, key: job.key + isFinal, toEvent });
