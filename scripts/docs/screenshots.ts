@@ -123,6 +123,14 @@ const STATES: Readonly<Record<string, State>> = {
     },
   },
   "verify-recognised": { address: "", reach: dropDump(dumpB.with(900, 0x77), ".question") },
+  "verify-unfinished": {
+    address: "",
+    async reach(page) {
+      await dropDump(dumpB.with(900, 0x77), ".question")(page);
+      await page.getByLabel("Scenario").selectOption("other flags…");
+      await waitFor(".run-status p")(page);
+    },
+  },
   "verify-no-dump": { address: "", reach: dropDump(new Uint8Array(64), ".browser") },
   "verify-known-bug": {
     address: "#verify?lab=zab&scenario=D",

@@ -34,12 +34,6 @@ async function savedBy(page: Page, name: string): Promise<string> {
   return content;
 }
 
-/** Confirms a guessed scenario, or chooses another, in the report's dropdown. */
-async function confirm(page: Page, id: string): Promise<void> {
-  await page.getByLabel("You ran").selectOption(id);
-  await page.locator(".scenario-list button").click();
-}
-
 /** The copied text, and the text of the saved report. */
 async function sharedBy(page: Page): Promise<string[]> {
   const text = await copiedBy(page.getByRole("button", { name: "Copy as text" }));
@@ -63,7 +57,7 @@ test("a guessed scenario stays a guess in links and on other tabs until it is co
     .locator(".meaning")
     .getByText(/raftctl --seed \d+ --nodes 5/)
     .waitFor();
-  await confirm(page, "other flags…");
+  await page.getByRole("button", { name: "change" }).click();
   await page.locator(".pasted textarea:focus").waitFor();
   const linkOf = async (of: Page) =>
     new URL(await copiedBy(of.getByRole("button", { name: "Copy link" }))).hash;
@@ -75,7 +69,7 @@ test("a guessed scenario stays a guess in links and on other tabs until it is co
   await other.getByText("Assuming scenario K02.").waitFor();
   const said = await other.locator(".verify").innerText();
   expect(said.match(/assuming|guess|probably|if this is/gi)).toEqual(["Assuming"]);
-  await confirm(other, "K02");
+  await other.getByRole("button", { name: "Confirm" }).click();
   await other.getByText("Assuming scenario").waitFor({ state: "detached" });
   expect(await linkOf(other)).not.toContain("guess");
 });
@@ -87,7 +81,10 @@ test("a dump that fits two scenarios offers both, and no candidate cause is stat
   const asking = await open();
   await dropFile(asking, "dump.bin", dump);
   await asking.locator(".question").waitFor();
-  expect(await asking.locator("[label=Closest] option").count()).toBe(2);
+  expect(await asking.locator(".question button").allInnerTexts()).toEqual([
+    "Check as scenario K02",
+    "Check as scenario T17",
+  ]);
   const linked = Buffer.from(dump).toString("base64url");
   const page = await open(`#verify?lab=raft&scenario=K02&guess=K02,T17&dump=${linked}`);
   await page.getByText("Assuming scenario K02.").waitFor();
@@ -111,11 +108,8 @@ test("a dump that fits two scenarios offers both, and no candidate cause is stat
   expect(reportSchema.parse(JSON.parse(await savedBy(page, "Report (JSON)"))).guess).toEqual({
     others: ["T17"],
   });
-  expect(await page.locator("[label=Closest] option").allTextContents()).toEqual([
-    expect.stringMatching(/^K02/),
-    expect.stringMatching(/^T17/),
-  ]);
-  await confirm(page, "T17");
+  await page.getByRole("button", { name: "change" }).click();
+  await page.getByLabel("Scenario").selectOption("T17");
   await page.getByText("Checked as Raft, scenario T17").waitFor();
   await page.locator(".why[aria-busy=false]").waitFor();
   for (const text of await sharedBy(page)) expect(text).not.toMatch(/guess|Assuming scenario/);
@@ -277,16 +271,9 @@ test("a field written with too few bytes shows its value, and isn't called missi
   expect(await page.locator(".verify").textContent()).not.toContain("incomplete");
 });
 
-test("an error keeps the fields of its row aligned", { tags: "deep" }, async () => {
+test("an invalid value in a link opens the form at its field", { tags: "deep" }, async () => {
   const page = await open("#verify?lab=raft&seed=abc&nodes=3&rounds=9&proposals=1");
   await dropFile(page, "dump.bin", dumpWith(scenarioById(raft, "D")));
-  await page.locator(".run-choice .faulty").waitFor();
-  const rows = await page
-    .locator(".run-choice > :is(label, .field)")
-    .evaluateAll((all) =>
-      all.map((field) => field.getBoundingClientRect()).map(({ top, bottom }) => ({ top, bottom })),
-    );
-  const astray = rows.filter(({ top }) => rows.some((row) => row.top < top && top < row.bottom));
-  expect(rows.length).toBeGreaterThan(5);
-  expect(astray).toEqual([]);
+  await page.locator(".with-form").getByRole("status").getByText('seed is "abc"').waitFor();
+  expect(await page.locator("[aria-invalid=true]:focus").inputValue()).toBe("abc");
 });

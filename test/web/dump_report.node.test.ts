@@ -234,14 +234,11 @@ test("a match in an inferred scenario names it, and lets the user choose another
   expect(banner).not.toContain("correct");
   expect(await overflowsWindow(page)).toBe(false);
   expect(await violations(page)).toEqual([]);
-  const command = page.locator(".scenario-list code");
-  expect(await command.count()).toBe(1);
-  await page.getByLabel("You ran").selectOption("A");
-  expect(await command.count()).toBe(0);
-  await page.getByRole("button", { name: "Check as scenario A" }).click();
+  expect(await page.locator(".run-answer code").innerText()).toContain("--proposals 0");
+  await page.getByRole("button", { name: "change" }).click();
+  await page.getByLabel("Scenario").selectOption("A");
   await page.locator(".verdict.mismatch").waitFor();
-  expect(await page.getByLabel("You ran").count()).toBe(0);
-  expect(await page.locator(".result:focus").count()).toBe(1);
+  expect(await page.locator(".run-answer").count()).toBe(0);
 });
 
 testRows(1, [[0], [3]])("the progress line after stage %i links its section", async (stages) => {

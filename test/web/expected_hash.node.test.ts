@@ -103,13 +103,14 @@ test("an unfinished edit loses no click, focus or Back", async () => {
   expect(await copiedBy(page.getByRole("button", { name: "the command" }))).toContain("after 400");
   await field.fill("soon");
   await field.press("Tab");
-  await page.locator(".run-hash .error").waitFor();
+  await page.locator(".run-status .error").waitFor();
   expect(await page.locator(".copy.outdated").count()).toBe(2);
-  expect(await page.locator(":focus").innerText()).toContain("the expected hash");
-  await field.fill("500");
+  expect(await page.locator("textarea:focus").count()).toBe(1);
   await page.goBack();
-  await expect.poll(() => field.inputValue()).toBe("400");
-  expect(page.url()).toContain("after=400");
+  await expect.poll(() => field.inputValue()).toBe("");
+  expect(page.url()).toMatch(/scenario=A$/);
+  await page.goForward();
+  await expect.poll(() => field.inputValue()).toBe("soon");
 });
 
 test("after an edit on the home page, Copy stays and copies the new hash", async () => {
@@ -123,16 +124,16 @@ test("after an edit on the home page, Copy stays and copies the new hash", async
   expect(await button.evaluate(({ isConnected }) => isConnected)).toBe(true);
 });
 
-test("the file button keeps a click that commits an edit and so moves the button", async () => {
+test("the file button keeps a click while an error moves the button", async () => {
   const page = await open("#verify?lab=zab&seed=1&nodes=3&rounds=100&proposals=1");
   await page.locator(".expected-hash").waitFor();
-  await page.getByLabel("nodes", { exact: true }).fill("many");
   const button = page.locator(".dropzone .file");
   await button.hover({ position: { x: 9, y: 2 } });
   const before = await button.boundingBox();
   const chooser = page.waitForEvent("filechooser");
   await page.mouse.down();
-  await page.locator(".run-hash .error").waitFor();
+  await page.getByLabel("nodes", { exact: true }).fill("many");
+  await page.locator(".run-status .error").waitFor();
   expect(await button.boundingBox()).not.toEqual(before);
   await page.mouse.up();
   await chooser;

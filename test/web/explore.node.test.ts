@@ -104,6 +104,12 @@ function isInView(part: Locator): Promise<boolean> {
   });
 }
 
+/** The height that an edited run's fields add to the form. */
+async function heightOfFields(page: Page): Promise<number> {
+  const [form, firstRow] = [page.locator(".subject"), page.locator(".subject .scenario")];
+  return (await form.boundingBox()).height - (await firstRow.boundingBox()).height;
+}
+
 /** Lists the elements that need scrolling, and the page itself if it is too wide. */
 function scrolling(page: Page): Promise<string[]> {
   return page.evaluate(() => {
@@ -212,6 +218,8 @@ describe("a run", () => {
     tags: "deep",
   }, async () => {
     const page = await open(ELECTION);
+    const { width, height } = page.viewportSize();
+    await page.setViewportSize({ width, height: height + Math.ceil(await heightOfFields(page)) });
     const reported = episodes(page).getByRole("listitem").filter({ hasText: "Epoch 2:" });
     await reported.getByRole("button").first().click();
     await page.waitForFunction(() => /tick=859/.test(location.hash));
@@ -598,7 +606,7 @@ test("the picture changes with its sentence, and an old leader is explained, all
     const bottom = await page
       .locator(part)
       .evaluate((element) => element.getBoundingClientRect().bottom + scrollY);
-    expect(bottom).toBeLessThan(844);
+    expect(bottom - (await heightOfFields(page))).toBeLessThan(844);
   }
   await page.getByRole("textbox", { name: "Go to tick" }).fill("832");
   await page.keyboard.press("Enter");
@@ -702,4 +710,25 @@ test("an error in a view shows a message, and the other tabs still work", async 
   await page.getByRole("link", { name: "Compare", exact: true }).click();
   await page.getByText("Choose file A").waitFor();
   expect(await page.getByRole("alert").count()).toBe(0);
+});
+
+test("the run and tick survive Docs, typing in Verify, and a reload on another tab", async () => {
+  const page = await open("#explore?lab=raft&scenario=B&tick=237");
+  const tab = (name: string) => page.getByRole("link", { name, exact: true });
+  await page.locator(".stage").first().waitFor();
+  await tab("Docs").click();
+  await page.waitForURL(/docs/);
+  await tab("Assay").click();
+  await page.getByLabel("Paste your flags").fill("--scenario C");
+  await page.locator(".expected-hash").waitFor();
+  await tab("Suites").click();
+  await page.reload();
+  await page.locator(".scenarios").first().waitFor();
+  await tab("Explore").click();
+  await page.waitForURL(/#explore\?lab=raft&scenario=B&tick=237$/);
+});
+
+test("a link to an edited run shows its fields", async () => {
+  const page = await open("#explore?lab=raft&seed=7&nodes=3&rounds=300&proposals=1");
+  expect(await page.getByLabel("seed", { exact: true }).inputValue()).toBe("7");
 });

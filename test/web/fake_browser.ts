@@ -5,7 +5,7 @@ import type { Entry } from "../../src/web/model/session/entry.ts";
 import type { CallEngine } from "../../src/web/model/session/jobs.ts";
 import type { Site } from "../../src/web/model/session/site.ts";
 import type { Store } from "../../src/web/model/session/store.ts";
-import { createSession, type SessionEvent } from "../../src/web/model/session.ts";
+import { createSession, exploreEntryOf, type SessionEvent } from "../../src/web/model/session.ts";
 
 const responses = new Map<string, Promise<unknown>>();
 
@@ -58,7 +58,9 @@ export class FakeBrowser {
 
   reload(store: Store = new Map()): void {
     this.#unfinished = [];
-    this.controller = new SessionController(createSession(this.#site, this.entry, { store }), {
+    const lastExplore = this.controller && exploreEntryOf(this.controller.session, this.view);
+    const session = createSession(this.#site, this.entry, { store, lastExplore });
+    this.controller = new SessionController(session, {
       perform: (job, _, onProgress) =>
         new Promise((resolve, reject) => {
           const fail = ({ message }: Error) => reject({ items: [{ detail: message }] });

@@ -297,8 +297,6 @@ describe("a dropped file", () => {
     );
     expect(page.url()).toContain("lab=raft&scenario=B&guess=B&dump_bytes=");
     await page.getByText("change", { exact: true }).click();
-    // The form's list of scenarios replaces the report's.
-    await page.getByLabel("You ran").waitFor({ state: "detached" });
     await page.getByLabel("Scenario").selectOption("A");
     await page.getByText("Checked as Raft, scenario A").waitFor();
     await page.getByRole("link", { name: "Assay", exact: true }).click();
@@ -326,29 +324,25 @@ describe("a dropped file", () => {
       await field(name).fill(value);
       expect(await page.locator(".verdict.mismatch").count()).toBe(0);
     }
-    await page.keyboard.press("Enter");
     await page.getByText('seed is "5x"; expected a decimal integer').waitFor();
-    await expect.poll(() => isFocused(field("seed"))).toBe(true);
+    expect(await field("seed").getAttribute("aria-invalid")).toBe("true");
     await field("seed").fill("5");
     await page.keyboard.press("Tab");
     expect(await isFocused(field("nodes"))).toBe(true);
-    await page.getByRole("button", { name: "Check with these flags" }).click();
     await page.locator(".verdict.match").waitFor();
-    await expect.poll(() => isFocused(page.locator(".result"))).toBe(true);
+    expect(await isFocused(field("nodes"))).toBe(true);
     await page.getByText("Checked as Raft, seed 5, 3 nodes, 700 rounds, 4 proposals").waitFor();
+    await page.getByRole("button", { name: "close" }).press("Enter");
+    await expect.poll(() => isFocused(page.locator(".result"))).toBe(true);
     await page.getByRole("button", { name: "change" }).press("Enter");
     expect(await field("rounds").inputValue()).toBe("700");
     await command.fill("./raft --seed 6 \\\n --nodes=3 --rounds 700 --proposals 4 --dump");
     expect(await page.locator(".verdict").count()).toBe(0);
-    await command.press("Enter");
     await page.locator(".verdict.mismatch").waitFor();
-    await page.getByRole("button", { name: "change" }).click();
     await command.fill("./raft --seed 6 --fast");
     await page.getByText("raftctl doesn't support --fast").waitFor();
-    await page.getByRole("button", { name: "Check with these flags" }).click();
     await expect.poll(() => isFocused(command)).toBe(true);
     await command.fill("./raft --scenario K02");
-    await page.getByRole("button", { name: "Check as scenario K02" }).click();
     await page.getByText("Checked as Raft, scenario K02").waitFor();
   });
 
@@ -491,7 +485,6 @@ test("a dump that identifies no scenario gets no verdict until the user names on
   await page.getByText("It is correct in scenario K02, but").waitFor();
   expect(await page.locator(".verdict.match").count()).toBe(0);
   await page.getByLabel("Scenario").selectOption("A");
-  await page.getByRole("button", { name: "Check as scenario A" }).click();
   await page.locator(".finding").getByText("nothing-proposed").first().waitFor();
   await page.getByText(/^Runbook: .*row ".*: /i).waitFor();
 });

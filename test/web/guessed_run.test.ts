@@ -13,12 +13,12 @@ import { withGuess } from "../../src/report/dump/guessed_report.ts";
 import { renderText } from "../../src/report/text.ts";
 import { HANDLERS } from "../../src/web/engine/engine.ts";
 import { recogniseRun } from "../../src/web/engine/recognised_run.ts";
-import { runStatusOfDump, runStatusOfLog } from "../../src/web/model/unknown_run.ts";
+import { runStatusOf, runStatusOfDump } from "../../src/web/model/unknown_run.ts";
 import { dumpWith } from "../support/bugs.ts";
 
 /** Checks that no correct output of a published scenario with one changed flag is blamed. */
 
-const NO_INPUT = { dump: null, sha256: null, runLog: null, likely: null };
+const NO_INPUT = { dump: null, sha256: null, runLog: null };
 
 /** Each published scenario with one number changed, or with one other flag left out. */
 function listChangedRuns(lab: Lab): Scenario[] {
@@ -68,7 +68,7 @@ async function checkLog(run: Scenario, of: "events" | "digests", text: string): 
   if (subject.scenario === null) return [];
   const reported = await HANDLERS[of]({ subject, runLog, diagnoses: true });
   const isConfirmed = confirmsGuess({ verdict: reported.verdict, causes: reported.answer.causes });
-  const isShown = runStatusOfLog(recognised, isConfirmed, false) === "known";
+  const isShown = runStatusOf(recognised, isConfirmed, false) === "known";
   return isShown && reported.verdict !== "match" ? [reported.verdict] : [];
 }
 

@@ -64,10 +64,8 @@ describe("a dropped event log", () => {
     expect(page.url()).toContain("tick=4");
 
     await drop(page, '{"kind":"sent","type":"Nonsense"}\n');
-    const alert = page.getByRole("alert");
-    await alert.waitFor();
     await expect
-      .poll(() => textOf(alert))
+      .poll(() => textOf(page.locator(".run-status")))
       .toContain('line 1 has type "Nonsense"; expected one of Look');
     expect(page.url()).toContain("#verify");
   });
@@ -140,10 +138,8 @@ describe("a dropped dump", () => {
     await page.getByText("change", { exact: true }).click();
     await page.getByRole("combobox", { name: "Scenario" }).selectOption("other flags…");
     await page.getByRole("textbox", { name: "nodes" }).fill("many");
-    await page.getByRole("button", { name: "Check with these flags" }).click();
     await page.getByText('nodes is "many"; expected a decimal integer').waitFor();
     await page.getByRole("textbox", { name: "nodes" }).fill("1");
-    await page.keyboard.press("Enter");
     await sentence(page).waitFor();
   });
 

@@ -28,7 +28,7 @@ testRows(3, [
   await enter(page);
   await page.locator(".verdict", { hasText: "byte 29" }).waitFor();
   expect(await page.evaluate(() => scrollY)).toBe(0);
-  expect(await page.getByLabel("You ran").count()).toBe(isInferred ? 1 : 0);
+  expect(await page.getByRole("button", { name: "Confirm" }).count()).toBe(isInferred ? 1 : 0);
   await page.goBack();
   await page.getByRole("button", { name: "Check this text" }).waitFor();
   await settled(page);
@@ -42,7 +42,7 @@ test("the command decides the scenario, even if the hash is correct in another",
   await page.getByText("didn't finish").first().waitFor();
   await paste(page, CORRECT);
   await page.locator(".verdict.match").waitFor();
-  expect(await page.getByLabel("You ran").count()).toBe(0);
+  expect(await page.getByRole("button", { name: "Confirm" }).count()).toBe(0);
 });
 
 test("a table row is a lookup, and an invalid command gets no verdict", async () => {
@@ -65,7 +65,6 @@ test("an unrecognised hash needs only its scenario", async () => {
   expect(await page.locator(".verdict.mismatch").count()).toBe(0);
   expect(await violations(page)).toEqual([]);
   await page.getByLabel("Scenario").selectOption("A");
-  await page.getByRole("button", { name: "Check as scenario A" }).click();
   await page.locator(".verdict", { hasText: "byte 17" }).waitFor();
 });
 
@@ -76,8 +75,7 @@ test("the command for an unrecognised hash may come with that hash, but no other
   const page = await open(`#verify?sha256=${sha256}`);
   const field = page.getByLabel("Paste your program's flags");
   await field.fill(TRANSCRIPT);
-  await page.locator(".run-choice [role=alert]").waitFor();
+  await page.locator(".run-status .error").waitFor();
   await field.fill(TRANSCRIPT.replace(WRONG, sha256));
-  await field.press("Enter");
   await page.locator(".verdict", { hasText: "byte 17" }).waitFor();
 });

@@ -158,7 +158,6 @@ test("a log's hash is never a match, even after its flags are entered and the pa
   await check(page, hash("sha256", dumpWith(scenario)));
   const flags = page.getByLabel("Paste your program's flags");
   await flags.fill(scenario.flags);
-  await flags.press("Enter");
   await waitForVerdict(page, "it may be your test's expected value");
   await page.getByText("it may have added a newline").waitFor();
   await settled(page);

@@ -28,85 +28,66 @@ async function ask(request: ScenarioRequest): Promise<Page> {
   return page;
 }
 
-const button = (page: Page) => page.locator("main .primary");
+const button = (page: Page) => page.locator(".question button");
 const list = (page: Page) => page.getByRole("combobox", { name: "Scenario" });
 const flags = (page: Page) => page.getByLabel("Paste your program's flags");
-const errors = (page: Page) => page.locator("main [role=alert]");
+const errors = (page: Page) => page.locator(".run-status .error");
 const verdict = (page: Page) => page.locator(".verdict .mark");
 
 testRows(2, [
-  ["the primary button", (page: Page) => button(page).click()],
-  ["Enter", (page: Page) => page.keyboard.press("Enter")],
-  ["Enter in the list", (page: Page) => list(page).press("Enter")],
+  ["a click", (page: Page) => button(page).click()],
+  [
+    "the keyboard",
+    (page: Page) => page.keyboard.press("Tab").then(() => page.keyboard.press("Enter")),
+  ],
 ] as const)("%s checks the guess, and the report gets the focus", async (_, answer) => {
   const page = await ask(LIKE_A);
   expect(await button(page).allInnerTexts()).toEqual(["Check as scenario A"]);
+  expect(await list(page).locator(":checked").innerText()).toBe("Choose a scenario…");
   expect(await verdict(page).count()).toBe(0);
+  expect(await violations(page)).toEqual([]);
   await answer(page);
   expect(await verdict(page).innerText()).toBe("MISMATCH");
   expect(page.url()).toContain("lab=kv&scenario=A&dump");
   expect(await page.locator(".result:focus").count()).toBe(1);
 });
 
-test("the last choice wins, and bad flags never get the guess's verdict", async () => {
+test("bad flags never get the guess's verdict, and the last choice wins", async () => {
   const page = await ask(LIKE_A);
   const results = await recordTexts(page, ".result");
-  await flags(page).fill(OWN_FLAGS);
-  expect(await list(page).locator(":checked").innerText()).toBe("the flags below");
-  await list(page).selectOption("B");
-  expect(await flags(page).inputValue()).toBe("");
-  expect(await button(page).innerText()).toBe("Check as scenario B");
-  for (const [text, error] of [
+  for (const [text, message] of [
     ["--sed 12345", "did you mean --seed?"],
     ["--seed 12345 --ops 500 --scenario default", "--keys is missing"],
     [OWN_FLAGS.replace("12345", "'<b>'"), 'seed is "<b>"'],
   ]) {
     await flags(page).fill(text);
-    await button(page).click();
-    await errors(page).getByText(error).waitFor();
-    await page.locator("textarea:focus").waitFor();
+    await page.getByRole("status").getByText(message).waitFor();
+    expect(await page.locator("textarea:focus").count()).toBe(1);
   }
-  expect(await page.locator(".question h2").innerText()).toBe("Which run wrote this dump?");
   expect(await violations(page)).toEqual([]);
   await flags(page).fill(OWN_FLAGS);
-  await page.keyboard.press("Enter");
   expect(await verdict(page).innerText()).toBe("MATCH");
   expect((await results()).join("\n")).not.toContain("MISMATCH");
+  expect(await list(page).locator(":checked").innerText()).toBe("the flags below");
+  await list(page).selectOption("B");
+  await page.locator(".verdict.mismatch").waitFor();
+  expect(await flags(page).inputValue()).toBe("");
 });
 
-test("without a guess, no scenario is preselected, and an empty answer is no error", async () => {
+test("without a guess, there is no answer to click, and the list keeps the focus", async () => {
   const page = await ask(LONGER_B);
-  expect(await list(page).locator(":checked").innerText()).toBe("Choose a scenario…");
-  await page.keyboard.press("Enter");
-  await page.getByText("Choose a scenario, or enter your flags.").waitFor();
-  await page.locator("select:focus").waitFor();
-  expect([await errors(page).count(), await verdict(page).count()]).toEqual([0, 0]);
-  expect(await violations(page)).toEqual([]);
+  expect([await button(page).count(), await errors(page).count()]).toEqual([0, 0]);
+  await page.keyboard.press("Shift+Tab");
   await page.keyboard.press("ArrowDown");
+  await page.getByText("Checked as Key/value store, scenario A").waitFor();
   await page.keyboard.press("ArrowDown");
-  expect(await button(page).innerText()).toBe("Check as scenario B");
-  await page.keyboard.press("Enter");
   await page.locator(".verdict.mismatch").getByText("2500, expected 2000").waitFor();
-});
-
-test("if the closest scenario isn't published, the flags come first and that scenario second", async () => {
-  const parameters = { seed: "5", nodes: "3", rounds: "1500", proposals: "12" };
-  const page = await ask({ lab: "raft", parameters });
-  expect(await page.locator(".question + * textarea:focus").count()).toBe(1);
-  expect(await page.locator(".choices button").allInnerTexts()).toEqual([
-    "Check with these flags",
-    "Check as scenario T04",
-  ]);
-  await page.keyboard.press("Enter");
-  await page.getByText("Choose a scenario, or enter your flags.").waitFor();
-  expect(await violations(page)).toEqual([]);
-  await page.getByRole("button", { name: "Check as scenario" }).click();
-  expect(await verdict(page).innerText()).toBe("MISMATCH");
+  expect(await page.locator(".scenario select:focus").count()).toBe(1);
 });
 
 test("a healed state matches, and its final state is the other choice", async () => {
   const page = await ask(HEALED);
-  await button(page).click();
+  await button(page).first().click();
   expect(await verdict(page).innerText()).toBe("MATCH");
   await page.goBack();
   await page.getByRole("button", { name: "Check the final state" }).click();
@@ -120,17 +101,15 @@ test("the fields show their whole placeholders, and report what is missing", asy
   expect(await page.getByLabel("cut", { exact: true }).getAttribute("placeholder")).toBe(
     "default: 3,4",
   );
-  await page.getByLabel("seed", { exact: true }).fill(OWN.seed);
-  await page.keyboard.press("Enter");
-  await expect.poll(() => errors(page).count()).toBe(3);
+  await page.getByLabel("seed", { exact: true }).fill(` ${OWN.seed} `);
+  await page.getByText("ops, keys and workload are missing").waitFor();
+  await page.keyboard.press("Tab");
   await page.keyboard.type(OWN.ops);
-  await expect.poll(() => errors(page).count()).toBe(2);
+  await page.getByText("incomplete: keys and workload are missing").waitFor();
   await page.getByLabel("keys", { exact: true }).fill(OWN.keys);
   await page.getByLabel("workload").selectOption(OWN.workload);
-  await button(page).click();
   expect(await verdict(page).innerText()).toBe("MATCH");
 
-  await page.getByRole("button", { name: "change" }).click();
   await page.getByRole("combobox", { name: "Lab" }).selectOption("raft");
   await list(page).selectOption("other flags…");
   await page.getByLabel("outage").waitFor();
@@ -157,14 +136,13 @@ test("the file is named during recognition, and its name doesn't move the questi
   expect(await overflowsWindow(page)).toBe(false);
 });
 
-test("Enter waits for the lab of a pasted command to load", { tags: "deep" }, async () => {
+test("a pasted command is checked in its own lab", { tags: "deep" }, async () => {
   const parameters = { seed: "5", nodes: "5", rounds: "600", proposals: "4" };
   const { dump } = await expected({ lab: "paxos", parameters });
   const page = await open(`#verify?sha256=${hash("sha256", dump)}`);
   await flags(page).waitFor();
   const results = await recordTexts(page, ".result");
   await flags(page).fill("./paxosctl --seed 5 --nodes 5 --rounds 600 --proposals 4");
-  await page.keyboard.press("Enter");
   expect(await verdict(page).innerText()).toBe("MATCH");
   await settled(page);
   expect((await results()).join("\n")).not.toContain("MISMATCH");
@@ -186,5 +164,5 @@ test("the match with an earlier tick is never an unfinished run's main action", 
   await dropFile(page, "dump.bin", afterTick0.dump);
   await page.getByRole("button", { name: "Verify against the state after tick 0" }).waitFor();
   expect(await page.locator(".causes").innerText()).toMatch(/progress/i);
-  expect(await button(page).count()).toBe(0);
+  expect(await page.locator("main .primary").count()).toBe(0);
 });

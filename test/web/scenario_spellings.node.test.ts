@@ -36,7 +36,7 @@ test.each([
   ["replcia=3", '"replcia" is not a parameter'],
 ])("a link with %s beside a scenario gets no verdict", async (parameter, message) => {
   const page = await openDump(`lab=kv&scenario=B&${parameter}`, LEADER);
-  await page.getByRole("alert").filter({ hasText: message }).waitFor();
+  await page.locator("main .error").filter({ hasText: message }).waitFor();
   expect(await verdicts(page).count()).toBe(0);
 });
 
@@ -45,6 +45,5 @@ test("the form takes a scenario's name with --replica and --stop", async () => {
   await page
     .getByLabel("Paste your program's flags")
     .fill("--scenario B --replica 3 --stop heal --dump > follower.bin");
-  await page.getByRole("button", { name: "Check with these flags" }).click();
   expect(await verdicts(page).first().innerText()).toMatch(/\bMATCH/);
 });

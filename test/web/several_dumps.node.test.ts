@@ -152,7 +152,7 @@ test("an empty or unreadable event log doesn't pass, and an unrelated file doesn
     .toEqual(["A", "B", "C"]);
   // The smallest run opens first, and its last line is cut.
   await page
-    .getByRole("alert")
+    .getByRole("status")
     .getByText(/line \d+/)
     .waitFor();
   expect(await page.locator(".verdict").count()).toBe(0);

@@ -24,16 +24,14 @@ interface ScenarioMatch {
 }
 
 /**
- * Recognises the scenario of digests or an event log by its first lines, or returns null. Prefers
- * `likely`, the scenario that the user last viewed, even if no line matches: a wrong encoding
- * changes every digest. Scenarios with equally many nodes start alike, so digests must also have
- * the expected length or be truncated.
+ * Recognises the scenario of digests or an event log by its first lines, or returns null. Scenarios
+ * with equally many nodes start alike, so digests must also have the expected length or be
+ * truncated.
  */
 export async function recogniseRunLog(
   runLog: Uint8Array,
   of: "digests" | "events",
   registry: Registry,
-  likely: Scenario | null = null,
 ): Promise<Recognition | null> {
   const lines = [...new InputText(runLog.subarray(0, MAX_BYTES)).lines()];
   const actualLines = new Set(
@@ -41,27 +39,21 @@ export async function recogniseRunLog(
   );
   const linesOf = of === "digests" ? digestLines : eventLines;
   const candidates = await candidatesFor(registry, actualLines, linesOf);
-  const isLikely = ({ scenario }: ScenarioMatch): number => (scenario === likely?.listed ? 1 : 0);
-  candidates.sort((a, b) => b.count - a.count || isLikely(b) - isLikely(a));
+  candidates.sort((a, b) => b.count - a.count);
   const [best] = candidates;
   const common = { is_certain: true, is_right: false, is_guess: true };
-  const before = likely?.listed && { lab: likely.lab, scenario: likely.listed };
-  const guessed = before && { ...common, ...before, shown: [] };
   if (of === "events") {
     if (best !== undefined && best.count >= MIN_SHARED_EVENTS)
       return { ...common, lab: best.lab, scenario: best.scenario, shown: [] };
-    if (guessed) return { ...guessed, is_certain: false };
     return recogniseIgnoringTicks(registry, actualLines);
   }
   const last = lastDigest(runLog);
   const steps = last === null ? actualLines.size : last.step + 1;
   // Tolerate one step too many or too few.
   const hasLength = (run: Scenario) => run.steps - steps <= 1 && steps - run.steps <= 1;
-  const fallback = guessed && hasLength(likely) ? guessed : null;
   for (const { lab, scenario, count } of candidates) {
     const run = instantiateScenario(lab, scenario);
     const allLinesMatch = count >= Math.min(steps, COMPARED_LINES);
-    if (fallback !== null && scenario !== fallback.scenario && !allLinesMatch) continue;
     const isAsLong = hasLength(run);
     const mayBeTruncated = !isAsLong && last !== null && allLinesMatch;
     if (isAsLong || (mayBeTruncated && (await hasDigest(run, last)))) {
@@ -69,7 +61,6 @@ export async function recogniseRunLog(
       return { ...common, lab, scenario, shown };
     }
   }
-  if (fallback !== null) return { ...fallback, is_certain: false };
   if (best === undefined) return null;
   const shown = inferParametersFromDigests(best.lab, best.scenario, steps);
   return { ...common, lab: best.lab, scenario: null, shown };

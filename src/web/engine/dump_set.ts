@@ -20,7 +20,7 @@ export async function recogniseDumpSet(input: {
   const dumps: (SetDump & { readonly possible: readonly string[] })[] = [];
   for (const { name, bytes } of input.files) {
     const named = findCaseNamedBy(name, names, prefixes);
-    const submission = { dump: bytes, sha256: null, runLog: null, likely: null };
+    const submission = { dump: bytes, sha256: null, runLog: null };
     const run = named === undefined ? await recogniseRun(submission) : null;
     if (named === undefined && run?.subject.lab !== lab.id) return null;
     const scenario =

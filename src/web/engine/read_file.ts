@@ -14,3 +14,9 @@ export async function readInputFile(file: File, name = file.name): Promise<Input
     throw new Error(`${name} can't be read, or has changed. Drop it again.`);
   }
 }
+
+/** Reads enough of a file to tell its kind. Returns null if it can't be read. */
+export function readBeginning(file: File): Promise<InputFile | null> {
+  const beginning = new File([file.slice(0, LIMITS.event_line_bytes)], file.name);
+  return readInputFile(beginning).catch(() => null);
+}

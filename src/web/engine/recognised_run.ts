@@ -7,16 +7,13 @@ import {
 import { dumpParseError, endsEarly } from "../../dumps/layout/fields.ts";
 import { listedScenarios, offeredScenarios } from "../../labs/define.ts";
 import { REGISTRY } from "../../labs/registry.ts";
-import { defaultSubject, type Subject } from "../../report/links/page_url.ts";
+import { defaultSubject } from "../../report/links/page_url.ts";
 import { findCaseNamedBy } from "../model/file_names.ts";
 import type { RecognisedSubject, RunLogFile, SubmittedInput } from "./protocol.ts";
-import { scenarioOfSubject } from "./subject.ts";
 
 interface RecogniseInput extends SubmittedInput {
   readonly name?: string;
   readonly runLog: Pick<RunLogFile, "of" | "runLog"> | null;
-  /** The previously shown run. Digests and event logs often come from that same run. */
-  readonly likely: Subject | null;
 }
 
 /** Finds a submission's lab and likeliest scenario. Returns null if it matches no lab. */
@@ -52,14 +49,10 @@ async function recogniseSubmission({
   dump,
   sha256,
   runLog,
-  likely,
 }: RecogniseInput): Promise<Recognition | null> {
   if (runLog !== null) {
     const { recogniseRunLog } = await import("../../diagnose/check/recognise_run_log.ts");
-    const isListed =
-      likely !== null && likely.scenario !== null && Object.keys(likely.parameters).length === 0;
-    const before = isListed ? await scenarioOfSubject({ ...likely, after: null }) : null;
-    return recogniseRunLog(runLog.runLog, runLog.of, REGISTRY, before);
+    return recogniseRunLog(runLog.runLog, runLog.of, REGISTRY);
   }
   if (dump !== null) return recogniseDump(dump, REGISTRY);
   const correct = await recogniseHash(sha256 ?? "", REGISTRY);

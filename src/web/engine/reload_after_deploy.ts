@@ -1,3 +1,5 @@
+import { readStored, writeStored } from "./browser_storage.ts";
+
 /**
  * Reloads the page, once, after a new deployment. Asset names contain content hashes, and each
  * deployment serves only its own assets, so a page opened earlier can no longer load its lazy
@@ -71,25 +73,17 @@ async function fetchServedBuild(): Promise<string | null> {
  * page. Returns whether it reloaded.
  */
 function reloadOnce(): boolean {
-  try {
-    if (sessionStorage.getItem(PREVIOUS_BUILD_KEY) === BUILD) return false;
-    sessionStorage.setItem(PREVIOUS_BUILD_KEY, BUILD);
-  } catch {
-    // Without storage to record the attempt, the page would reload forever.
-    return false;
-  }
+  if (readStored("sessionStorage", PREVIOUS_BUILD_KEY) === BUILD) return false;
+  // Without storage to record the attempt, the page would reload forever.
+  if (!writeStored("sessionStorage", PREVIOUS_BUILD_KEY, BUILD)) return false;
   location.reload();
   return true;
 }
 
 /** Whether the page was reloaded from another build. Returns true only once. */
 export function wasReloaded(): boolean {
-  try {
-    const previousBuild = sessionStorage.getItem(PREVIOUS_BUILD_KEY);
-    if (previousBuild === null || previousBuild === BUILD) return false;
-    sessionStorage.removeItem(PREVIOUS_BUILD_KEY);
-    return true;
-  } catch {
-    return false;
-  }
+  const previousBuild = readStored("sessionStorage", PREVIOUS_BUILD_KEY);
+  if (previousBuild === null || previousBuild === BUILD) return false;
+  sessionStorage.removeItem(PREVIOUS_BUILD_KEY);
+  return true;
 }

@@ -54,18 +54,12 @@ test("truncated digests are recognised", async () => {
   expect(recognition?.scenario?.id).toBe("B");
 });
 
-test("digests without a correct line are assigned to the previous scenario if the length fits", async () => {
-  const before = published(zab, "B");
+test("a log without a correct line isn't recognised, even if its length fits", async () => {
   const only = [REGISTRY[0]] as const;
-  const of = (length: number) => {
-    const lines = Array.from({ length }, (_, step) => `${step} ${"0".repeat(64)}\n`);
-    return recogniseRunLog(utf8Bytes(lines.join("")), "digests", only, before);
-  };
-  const guess = { lab: zab, scenario: before.listed, is_guess: true, is_certain: false };
-  expect(await of(before.steps)).toMatchObject(guess);
-  expect(await of(before.steps - 5)).toBeNull();
-  const events = await recogniseRunLog(utf8Bytes('{"kind":"sent"}\n'), "events", only, before);
-  expect(events).toMatchObject(guess);
+  const length = published(zab, "B").steps;
+  const digests = Array.from({ length }, (_, step) => `${step} ${"0".repeat(64)}\n`).join("");
+  expect(await recogniseRunLog(utf8Bytes(digests), "digests", only)).toBeNull();
+  expect(await recogniseRunLog(utf8Bytes('{"kind":"sent"}\n'), "events", only)).toBeNull();
 });
 
 async function digestsTo(scenario: Scenario, until: number): Promise<Uint8Array> {

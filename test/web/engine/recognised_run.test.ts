@@ -14,7 +14,6 @@ test("a dump of an unknown run may be from any listed scenario with the same nod
     dump: wrongIn("C"),
     sha256: null,
     runLog: null,
-    likely: null,
   });
   const three = listedScenarios(raft).filter(({ parameters }) => parameters.nodes === "3");
   expect(recognised).toMatchObject({ is_guess: true, possible: three.map(({ id }) => id) });

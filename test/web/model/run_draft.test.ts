@@ -1,125 +1,59 @@
-import { describe, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { kv } from "../../../src/labs/kv/index.ts";
-import { raft } from "../../../src/labs/raft/index.ts";
-import { labPreviews } from "../../../src/report/links/lab_previews.ts";
 import { defaultSubject } from "../../../src/report/links/page_url.ts";
 import { labSummary } from "../../../src/web/engine/summaries.ts";
-import {
-  commandOfSelection,
-  decideRun,
-  draftOfSelection,
-  initialDraft,
-  labOfDraft,
-  type Question,
-  type RunDraft,
-} from "../../../src/web/model/run_draft.ts";
+import { draftOfSelection, parseDraft } from "../../../src/web/model/run_draft.ts";
 
-const labs = labPreviews([kv, raft]);
 const lab = await labSummary(kv);
 
-const scenario = (id: string) => ({ ...defaultSubject("kv"), scenario: id });
+const [A, B] = [defaultSubject("kv", "A"), defaultSubject("kv", "B")];
 const withParameters = (parameters: Record<string, string>) => ({
   ...defaultSubject("kv"),
   parameters,
 });
-const [A, B] = [scenario("A"), scenario("B")];
 const OWN = { seed: "9", ops: "700", keys: "50", workload: "default" };
 const OWN_FLAGS = "--seed 9 --ops 700 --keys 50 --scenario default";
 
-const recognised = {
-  subject: B,
-  is_certain: true,
-  is_right: false,
-  is_guess: true,
-  parseError: null,
-  possible: [],
-  shown: [{ name: "ops", value: 2000, is_lower_bound: false, is_counted: false }],
-};
-const guess = { id: "B", others: [] };
-const GUESSED: Question = { recognised, guess };
-const UNKNOWN: Question = { recognised: "unknown", guess: null };
-const HEALED: Question = {
-  recognised: { ...recognised, healed: { procedure: "heal()", parameters: { stop: "heal" } } },
-  guess,
-};
+const typed = (flags: string) => ({ ...draftOfSelection("kv", B), flags });
+const fields = (values: Record<string, string>) => draftOfSelection("kv", withParameters(values));
 
-const decide = (draft: RunDraft, question: Question | null = GUESSED) =>
-  decideRun(draft, { labs, lab, question, sha256: null });
-const typed = (flags: string): RunDraft => ({ ...initialDraft(B, GUESSED), flags });
-
-describe("the primary button names what it checks", () => {
-  test.each([
-    ["the guess", initialDraft(B, GUESSED), B, "Check as scenario B"],
-    ["a selected scenario", draftOfSelection("kv", A), A, "Check as scenario A"],
-    ["the guess, if the flags are blank", typed(" \n"), B, "Check as scenario B"],
-    ["typed flags", typed(OWN_FLAGS), withParameters(OWN), "Check with these flags"],
-    ["a typed scenario", typed("--scenario A"), A, "Check as scenario A"],
-    ["a scenario's command", typed(lab.scenarios[0].command), A, "Check as scenario A"],
-    [
-      "a typed step",
-      typed("--scenario A --dump-after 7"),
-      { ...A, after: "7" },
-      "Check as scenario A, after operation 7",
-    ],
-    [
-      "the fields",
-      draftOfSelection("kv", withParameters(OWN)),
-      withParameters(OWN),
-      "Check with these flags",
-    ],
-  ])("%s", (_, draft, subject, label) => {
-    expect(decide(draft)).toEqual({ kind: "run", subject, label });
-  });
+test.each([
+  ["a selected scenario", draftOfSelection("kv", A), A],
+  ["the selection, if the flags are blank", typed(" \n"), B],
+  ["typed flags", typed(OWN_FLAGS), withParameters(OWN)],
+  ["a typed scenario", typed("--scenario A"), A],
+  ["a scenario's command", typed(lab.scenarios[0].command), A],
+  ["a typed step", typed("--scenario A --dump-after 7"), { ...A, after: "7" }],
+  ["the fields", fields(OWN), withParameters(OWN)],
+  [
+    "the fields, without their spaces",
+    fields({ ...OWN, seed: " 9 ", cut: " " }),
+    withParameters(OWN),
+  ],
+  [
+    "a step, without its spaces",
+    draftOfSelection("kv", { ...A, after: " 7" }),
+    { ...A, after: "7" },
+  ],
+])("a draft's run is %s", (_, draft, subject) => {
+  expect(parseDraft(draft, lab)).toEqual({ subject });
 });
 
-describe("bad input never falls back to the guess", () => {
-  test.each([
-    ["hello", "unparsable"],
-    ["--sede 9", "unparsable"],
-    ["--seed", "unparsable"],
-    ["--scenario Z", "unparsable"],
-    ["--stop heal", "incomplete"],
-    ["kvctl --dump", "incomplete"],
-  ])("%s is %s", (flags, kind) => {
-    expect(decide(typed(flags))).toEqual({ kind, errors: [{ detail: expect.any(String) }] });
-  });
-
-  test("the error lists the missing flags", () => {
-    expect(decide(typed("--seed 9 --ops 700")).errors).toEqual([
-      { detail: "--keys and --scenario are missing." },
-    ]);
-  });
-
-  test("fields have errors only once the user has changed one", () => {
-    const decideFields = (values) => decide(draftOfSelection("kv", withParameters(values)));
-    expect(decideFields({ ops: "2000" })).toEqual({ kind: "empty" });
-    expect(decideFields({ ops: "2000", seed: "9" })).toMatchObject({
-      kind: "incomplete",
-      errors: [{ parameter: "keys" }, { parameter: "workload" }],
+test.each(["hello", "--sede 9", "--seed", "--scenario Z"])(
+  "%s is an error, and doesn't fall back on the selection",
+  (flags) => {
+    expect(parseDraft(typed(flags), lab)).toEqual({
+      error: { items: [{ detail: expect.any(String) }] },
     });
-  });
-});
+  },
+);
 
-test("a typed command replaces the selected lab", () => {
-  expect(labOfDraft(typed("./raftctl --seed 1"), labs)).toBe("raft");
-  expect(labOfDraft(typed("--seed 1"), labs)).toBe("kv");
-});
-
-test("a question without a guess preselects nothing, but changing a run starts from that run", () => {
-  expect(decide(initialDraft(A, UNKNOWN), UNKNOWN)).toEqual({ kind: "empty" });
-  expect(decide(initialDraft(A, null), null)).toMatchObject({ subject: A });
-});
-
-test("a healed state is checked when heal() returns, unless the user chooses otherwise", () => {
-  const draft = initialDraft(B, HEALED);
-  const { parameters, command } = lab.scenarios[1];
-  expect(decide(draft, HEALED)).toEqual({
-    kind: "run",
-    subject: withParameters({ ...parameters, stop: "heal" }),
-    label: "Check as scenario B when heal() returns",
-    finalState: B,
-  });
-  expect(commandOfSelection(draft, lab, HEALED)).toBe(`${command} --stop heal`);
-  expect(decide(draftOfSelection("kv", A), HEALED).subject).toEqual(A);
-  expect(decide(typed("--scenario B"), HEALED).subject).toEqual(B);
+test.each([
+  [draftOfSelection("kv", null), "Choose a scenario, or enter your flags."],
+  [typed("--seed 9 --ops 700"), "--keys and --scenario are missing."],
+  [typed("kvctl --dump"), "--seed, --ops, --keys and --scenario are missing."],
+  [fields({ seed: "9", ops: "700" }), "keys and workload are missing."],
+  [fields({ ...OWN, seed: " " }), "seed is missing."],
+])("an incomplete draft says what it lacks: %#", (draft, missing) => {
+  expect(parseDraft(draft, lab)).toEqual({ missing: expect.stringContaining(missing) });
 });

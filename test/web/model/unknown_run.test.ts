@@ -9,11 +9,7 @@ import { computeVersions } from "../../../src/labs/version.ts";
 import { buildReport } from "../../../src/report/build.ts";
 import { withGuess } from "../../../src/report/dump/guessed_report.ts";
 import type { RecognisedSubject } from "../../../src/web/engine/protocol.ts";
-import {
-  parameterHints,
-  prefilledSubject,
-  runStatusOfDump,
-} from "../../../src/web/model/unknown_run.ts";
+import { prefilledDraft, runStatusOfDump } from "../../../src/web/model/unknown_run.ts";
 import { dumpWith } from "../../support/bugs.ts";
 import { changedDump } from "../../support/changed_dump.ts";
 import { expectedOf } from "../../support/diagnoses.ts";
@@ -48,8 +44,8 @@ test("the expected dump of an unknown run is never called wrong, not even during
   const { named, report, early, recognised } = await checked(dumpWith(run));
   expect(runStatusOfDump(recognised, early, true)).toBe("sought");
   expect(runStatusOfDump(recognised, report, false)).toBe("asked");
-  expect(prefilledSubject("raft", recognised).parameters).toEqual({ nodes: "5" });
-  expect(parameterHints(recognised)).toEqual({ proposals: "8 or more" });
+  const { selected, hints } = prefilledDraft("raft", recognised);
+  expect([selected.parameters, hints]).toEqual([{ nodes: "5" }, { proposals: "8 or more" }]);
   // The user has confirmed the scenario.
   expect(runStatusOfDump(null, named, false)).toBe("known");
 });

@@ -5,7 +5,9 @@ import { describeEmptyFolder } from "../../../engine/files/folder_dump.ts";
 import { DESKTOP_METADATA, pairNames } from "../../../files/diff/paired_names.ts";
 import type { FolderFile, InputFile, InputFolder, InputLayout } from "../../engine/protocol.ts";
 import { readInputFile } from "../../engine/read_file.ts";
+import { requireOneKind } from "../file_kinds.ts";
 import { filesOfRoots, type Root } from "../roots.ts";
+import type { Site } from "../session/site.ts";
 
 /** What the user chose files for: side A or B, or an option. Null for a drop on the page. */
 export type Slot = 0 | 1 | "layout" | "proto" | null;
@@ -22,7 +24,8 @@ export interface ComparedDrop {
 export async function readComparedDrop(
   roots: readonly Root[],
   slot: Slot,
-  open: readonly InputLayout[] = [],
+  open: readonly InputLayout[],
+  site: Site,
 ): Promise<ComparedDrop> {
   // Only top-level files can be options. Those in a folder are compared, as in `assay diff`.
   const isFor = (option: Slot, pattern: RegExp) => (root: Root) =>
@@ -32,7 +35,9 @@ export async function readComparedDrop(
   // One of just two files is compared, even if it is a schema.
   const mayHaveProto = slot !== null || others.length > 2;
   const protos = mayHaveProto ? others.filter(isFor("proto", /\.proto$/i)) : [];
-  const { files, folders } = arrange(others.filter((root) => !protos.includes(root)));
+  const compared = others.filter((root) => !protos.includes(root));
+  await refuseMixedKinds(compared, site);
+  const { files, folders } = arrange(compared);
   let texts = await Promise.all(filesOfRoots(layouts).map(readNamedText));
   if (others.length === 0 && open.length > 0) {
     const { addLayouts } = await import("../../../files/formats/kaitai/layout/main_layout.ts");
@@ -44,6 +49,15 @@ export async function readComparedDrop(
     layouts: texts,
     proto: await Promise.all(filesOfRoots(protos).map(readNamedText)),
   };
+}
+
+/** Throws if files of different kinds would be compared. The user's own folders pair any files. */
+export async function refuseMixedKinds(roots: readonly Root[], site: Site): Promise<void> {
+  const { files, folders } = arrange(roots);
+  if (!folders?.[0].isMadeUp) return requireOneKind(files, site);
+  const [{ files: a }, { files: b }] = folders;
+  for (const [nameInA, nameInB] of pairNames([...a.keys()], [...b.keys()]).pairs)
+    await requireOneKind([a.get(nameInA), b.get(nameInB)] as FolderFile[], site);
 }
 
 /** Decides whether the roots are two folders, or files to compare with each other. */

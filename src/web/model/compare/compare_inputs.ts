@@ -156,10 +156,12 @@ function afterArrival({ sources, choices }: CompareInputs, arrival: Arrival): Ch
   }
   const { files, folders, layouts, proto } = arrival.drop;
   const [a, b] = files;
-  const isRepeated = hasSameNames(sources, folders ?? files);
+  const names = namesIn(sources);
+  const hasAllNames = names.every((name) => (folders ?? files).some((item) => item.name === name));
+  const isRepeated = hasAllNames && names.length > 1;
   // Other files don't inherit options such as `ignore`, which could hide their differences.
-  const isNewComparison = !isRepeated && (folders !== null || b !== undefined);
-  const kept = isNewComparison ? suppliedOptions(choices) : choices;
+  const isNewComparison = !hasAllNames && (folders !== null || b !== undefined);
+  const kept = isNewComparison ? withoutOptions(choices) : choices;
   // A layout or schema that comes with files describes them alone.
   const isDescribed = layouts.length + proto.length > 0;
   const base = isDescribed && (folders ?? a) ? withoutDescriptions(kept.options) : kept;
@@ -183,27 +185,25 @@ function withSameLayouts({ layoutsFor }: Choices): Change {
   return layoutsFor?.length === 0 ? {} : { layoutsFor: null };
 }
 
-/** Whether a drop brings the files or folders of the open or linked comparison again. */
-function hasSameNames(sources: Sources, dropped: readonly Named[]): boolean {
+/** The names of the files or folders in the open or linked comparison. */
+function namesIn(sources: Sources): readonly string[] {
   const whole = sources.kind === "pair" ? sources.linked?.whole : undefined;
-  const names = (whole?.folders ?? whole)?.names ?? comparedIn(sources).map(({ name }) => name);
-  return names.length > 1 && names.every((name) => dropped.some((item) => item.name === name));
+  return (whole?.folders ?? whole)?.names ?? comparedIn(sources).map(({ name }) => name);
 }
 
 function withoutDescriptions({ proto: _, message: __, ...options }: LinkedOptions) {
   return { layouts: [], options };
 }
 
-/** The layouts and the schema that the user supplied, which outlast the files. */
-function suppliedOptions({ layouts, options: { proto, message } }: Choices) {
-  const own = layouts.filter(({ isExample }) => !isExample);
-  return { layouts: own, options: proto === undefined ? {} : { proto, message } };
+/** Only the layouts that the user supplied outlast the files, because they apply where they fit. */
+function withoutOptions({ layouts }: Choices) {
+  return { layouts: layouts.filter(({ isExample }) => !isExample), options: {} };
 }
 
 /** Opens an example or Verify's dump. The user's layout stays if that comes without one. */
 function withPreset(choices: Choices, { files, layouts }: FileSet): Change {
   const sources = pairOf(...files);
-  if (layouts.length === 0) return { sources, ...suppliedOptions(choices) };
+  if (layouts.length === 0) return { sources, ...withoutOptions(choices) };
   return { sources, layouts, layoutsFor: null, options: {} };
 }
 
@@ -223,9 +223,9 @@ function textsOf({ layouts, options }: Pick<Choices, "layouts" | "options">): In
   return [...layouts, ...(options.proto ?? [])];
 }
 
-/** Lists the files, folders and layouts that the user would miss. */
+/** Lists the files, folders, layouts and schemas that the user would miss. */
 export function suppliedIn({ sources, choices }: CompareInputs): Named[] {
-  return [...comparedIn(sources), ...textsOf(suppliedOptions(choices))];
+  return [...comparedIn(sources), ...textsOf(choices).filter(({ isExample }) => !isExample)];
 }
 
 function comparedIn(sources: Sources): Named[] {

@@ -37,14 +37,10 @@ export interface CompareOutcome {
 
 type Needs = Need<CompareEvent>;
 
-export function deriveCompare(
-  inputs: CompareInputs,
-  { served }: Site,
-  need: Needs,
-): CompareOutcome {
-  const replacing = served.filter(({ replaces }) => replaces !== null).map(({ id }) => id);
+export function deriveCompare(inputs: CompareInputs, site: Site, need: Needs): CompareOutcome {
+  const replacing = site.served.filter(({ replaces }) => replaces !== null).map(({ id }) => id);
   const [incoming] = inputs.choices.incoming;
-  if (incoming !== undefined) need(arrivalJob(incoming, inputs.choices.layouts));
+  if (incoming !== undefined) need(arrivalJob(incoming, inputs.choices.layouts, site));
   if (incoming !== undefined || inputs.choices.refusal !== null)
     return { error: inputs.choices.refusal };
   const applies = doLayoutsApply(inputs, need);
@@ -176,23 +172,27 @@ function linkJob(key: string, set: LinkedSet): Job<PackedLink> {
   return { key, run: async () => (await import("./packed_files.ts")).packLink(set) };
 }
 
-function arrivalJob(incoming: Incoming, open: FileSet["layouts"]): Job<Arrival, CompareEvent> {
+function arrivalJob(
+  incoming: Incoming,
+  open: FileSet["layouts"],
+  site: Site,
+): Job<Arrival, CompareEvent> {
   const toEvent = (arrival: Arrival) =>
     ({ type: "compare/arrived", id: newId(), arrival }) as const;
   return {
     key: jobKey("arrival", incoming.id, open),
-    run: () => read(incoming, open),
+    run: () => read(incoming, open, site),
     toEvent,
     toFailureEvent: (error) => toEvent({ refusal: describeJobError(error) ?? "" }),
   };
 }
 
-async function read(incoming: Incoming, open: FileSet["layouts"]): Promise<Arrival> {
+async function read(incoming: Incoming, open: FileSet["layouts"], site: Site): Promise<Arrival> {
   if ("arrival" in incoming) return incoming.arrival;
   if ("roots" in incoming) {
     const { roots, slot = null } = incoming;
     const { readComparedDrop } = await import("../session/readers.ts");
-    return { drop: await readComparedDrop(roots, slot, open), slot };
+    return { drop: await readComparedDrop(roots, slot, open, site), slot };
   }
   const { unpackFiles } = await import("./packed_files.ts");
   return unpackFiles(incoming.link).then(

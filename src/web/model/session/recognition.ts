@@ -72,8 +72,7 @@ async function recognise(
   if (custom) return { ...found(custom.subject), named: custom.named };
 
   const input = builtInInput(submitted);
-  const builtIn = isBuiltIn(site, likely) ? likely : null;
-  const recognised = await engine("recognise", { ...input, likely: builtIn });
+  const recognised = await engine("recognise", input);
   const subject = recognised && inServedLab(site, recognised.subject);
   if (likely?.isLabStated && subject !== null && subject.lab !== likely.lab)
     return inSelected ?? certain(defaultSubject(likely.lab));
@@ -82,7 +81,8 @@ async function recognise(
   if (inSelected !== undefined) return inSelected;
   // The user can still say which run wrote a hash, digests or an event log.
   if (input.dump !== null) return null;
-  return found(inServedLab(site, defaultSubject(builtIn?.lab ?? firstLab(site))));
+  const lab = likely && isBuiltIn(site, likely) ? likely.lab : firstLab(site);
+  return found(inServedLab(site, defaultSubject(lab)));
 }
 
 function builtInInput(submitted: SubmittedFile | string) {

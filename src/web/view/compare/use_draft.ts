@@ -1,9 +1,7 @@
 import type { TargetedInputEvent } from "preact";
 import { useEffect, useRef } from "preact/hooks";
+import { TYPING_PAUSE_MS } from "../../model/session/jobs.ts";
 import { useSession, useStateOf } from "../parts/session.ts";
-
-/** Long enough that a half-typed byte or name is rarely reported as an error. */
-const PAUSE_MS = 300;
 
 /**
  * Returns the props of a field that shows `saved`. `save` gets the typed text once typing pauses or
@@ -14,7 +12,7 @@ export function useDraft(saved: string, save: (text: string) => void) {
   const flush = useRef(() => {});
   flush.current = () => draft !== null && draft !== saved && save(draft);
   useEffect(() => {
-    const timer = setTimeout(() => flush.current(), PAUSE_MS);
+    const timer = setTimeout(() => flush.current(), TYPING_PAUSE_MS);
     return () => clearTimeout(timer);
   }, [draft]);
   return {

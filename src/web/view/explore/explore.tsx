@@ -1,12 +1,12 @@
-import { useMemo, useState } from "preact/hooks";
+import { useMemo } from "preact/hooks";
 import type { Subject } from "../../../report/links/page_url.ts";
 import { firstActiveStep } from "../../model/explore/moment.ts";
 import "../../style/explore.css";
 import "../../style/story.css";
 import { Alert } from "../parts/alert.tsx";
-import { CopyLine, CopyLink, Outdated, outdatedBy } from "../parts/copy.tsx";
+import { CopyLine, CopyLink, Outdated } from "../parts/copy.tsx";
 import type { RunProps } from "../parts/props.ts";
-import { useRun, useSession } from "../parts/session.ts";
+import { useRun, useSession, useStateOf } from "../parts/session.ts";
 import { SubjectForm } from "../parts/subject_form.tsx";
 import { HashOfRun } from "../verify/expected_hash.tsx";
 import { BothRuns } from "./explore_both.tsx";
@@ -24,17 +24,19 @@ import { Overview } from "./overview.tsx";
 /** Shows a scenario's run step by step, beside a buggy run if the URL names a bug. */
 export function ExploreView() {
   const { lab, subject: requestedSubject } = useRun();
-  const { page, change } = useSession();
+  const { session, page, change } = useSession();
   const key = JSON.stringify({ ...requestedSubject, after: null });
   const subject = useMemo(() => JSON.parse(key) as Subject, [key]);
   const { bug, unplugged } = page;
   const { run, isStale, error } = useLoadedRun({ subject, unplugged, bug });
-  const [isFolded, setFolded] = useState(true);
+  // Only a cut in the picture hides a run's fields, because they would push the picture away.
+  const [wasFolded, setFolded] = useStateOf<boolean>(lab.id);
+  const isFolded = wasFolded === true && session.run?.chooser === "example";
   const editor = useCutEditor({ subject, unplugged }, setFolded);
   const root = useFocusRecovery<HTMLDivElement>();
   const isLoading = isStale && error === null;
   const choose = (next: Subject) => {
-    setFolded(next.scenario !== null);
+    setFolded(false);
     const kept = next.lab === lab.id ? { unplugged, bug } : { unplugged: null, bug: null };
     const tick = next.lab === lab.id && next.scenario === null ? page.tick : null;
     change({ subject: next, ...NO_MOMENT, ...kept, tick }, "push");
@@ -42,12 +44,12 @@ export function ExploreView() {
   return (
     <div class={isLoading ? "explore loading" : "explore"} ref={root}>
       <h1 class="unseen">Explore a scenario</h1>
-      <SubjectForm {...{ lab, subject, error, isFolded }} hasAfter={false} onChange={choose} />
+      <SubjectForm {...{ lab, subject, error, isFolded }} onChange={choose} />
       {run === null && isLoading && <p class="hint working">Simulating…</p>}
       {run?.timeline.steps === 0 && <p class="hint">The run has no {lab.step_name}s.</p>}
       {!isStale && run?.bugError && <Alert text={run.bugError} />}
       {run !== null && run.timeline.steps > 0 && (
-        <Outdated.Provider value={outdatedBy({ result: isStale ? null : run, error })}>
+        <Outdated.Provider value={isStale ? (isLoading ? "loading" : "failed") : null}>
           <RunPanels key={run.bug} {...run} {...{ lab, editor, isStale }} requested={subject} />
         </Outdated.Provider>
       )}

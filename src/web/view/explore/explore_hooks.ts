@@ -18,19 +18,13 @@ const DEBOUNCE_MS = 150;
  * cost more than it saves.
  */
 export function useDebouncedJob<N extends JobName>(name: N, input: JobInput<N> | null) {
-  const key = input === null ? null : jobKey(name, input);
   const run = () => runJob(name, input as JobInput<N>);
-  const [due, setDue] = useState<string | null>(null);
-  useEffect(() => {
-    const timer = setTimeout(() => setDue(key), DEBOUNCE_MS);
-    return () => clearTimeout(timer);
-  }, [key]);
-  const isDue = key !== null && key === due;
-  const { latest, error, isPending } = useJob(isDue ? { key, run } : null);
+  const job = input === null ? null : { key: jobKey(name, input), delayMs: DEBOUNCE_MS, run };
+  const { latest, error, isPending } = useJob(job);
   return {
     result: error ? null : latest,
     error: describeJobError(error),
-    isFresh: isDue && !isPending,
+    isFresh: job !== null && !isPending,
   };
 }
 

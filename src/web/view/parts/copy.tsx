@@ -3,17 +3,12 @@ import { useContext, useEffect, useRef, useState } from "preact/hooks";
 import { fragmentOf, type PageState } from "../../../report/links/page_url.ts";
 import { isLoopback } from "../../../report/text_parts/curl_command.ts";
 import { copyToClipboard } from "../../clipboard.ts";
-import type { JobOutcome } from "../../model/session/jobs.ts";
 import { keepClick } from "./drop.tsx";
 import { withoutFlagBreaks } from "./marked_text.tsx";
 import { useSession } from "./session.ts";
 
 /** Marks what is inside it as outdated, while its replacement loads or after that has failed. */
 export const Outdated = createContext<"loading" | "failed" | null>(null);
-
-export function outdatedBy({ result, error }: Pick<JobOutcome<unknown>, "result" | "error">) {
-  return result !== null ? null : error === null ? "loading" : "failed";
-}
 
 /** Returns a function that calls `make`. If that is outdated, it waits for its replacement. */
 function useUpToDate<T>(make: () => T | Promise<T>): () => T | Promise<T> {

@@ -1,44 +1,51 @@
-import {
-  defaultSubject,
-  type GuessedScenario,
-  type Subject,
-} from "../../../report/links/page_url.ts";
+import { defaultSubject, isSameRun, type Subject } from "../../../report/links/page_url.ts";
 import type { JobError, LabSummary } from "../../engine/protocol.ts";
 import { scenarioNamed, withScenario } from "../../model/named_scenario.ts";
-import { useSession } from "./session.ts";
+import { type FieldEdit, trimFields, withField } from "../../model/run_draft.ts";
+import { RunStatusNote } from "./run_status.tsx";
+import { useSession, useStateOf } from "./session.ts";
 import { SubjectFields } from "./subject_fields.tsx";
 
-/** A form for choosing a lab, and either a scenario or a run's parameters. Changes apply at once. */
+/** A form for a lab, and a scenario or parameters. A field applies when the user leaves it. */
 export function SubjectForm({
   lab,
   subject,
   error = null,
-  hasAfter = true,
   isFolded = false,
   onChange,
 }: {
   lab: LabSummary;
   subject: Subject;
   error?: JobError | null;
-  /** Whether the user can choose a step before the end of the run. */
-  hasAfter?: boolean;
   /** Hides the parameter fields, unless there is an error. */
   isFolded?: boolean;
   onChange(subject: Subject): void;
 }) {
-  const hasParameters = subject.scenario === null && (!isFolded || error !== null);
+  const [edited, setEdited] = useStateOf<Subject>(subject);
+  const errors = error?.items ?? [];
+  const onInput = (edit: FieldEdit) => setEdited(withField(subject, edit));
+  const onCommit = (edit: FieldEdit) => {
+    const next = trimFields(withField(subject, edit));
+    setEdited(null);
+    if (!isSameRun(next, subject)) onChange(next);
+  };
   return (
-    <form class="subject" aria-label="What to run" onSubmit={(event) => event.preventDefault()}>
-      <LabSelect value={lab.id} onChange={onChange} />
+    <form
+      class="subject"
+      aria-label="What to run"
+      data-edited={!isSameRun(edited ?? subject, subject)}
+      onSubmit={(event) => event.preventDefault()}
+    >
+      <LabSelect value={lab.id} onChange={(id) => onChange(defaultSubject(id))} />
       <ScenarioSelect
         lab={lab}
         value={subject}
         onChange={(scenario) => onChange(withScenario(lab, subject, scenario))}
       />
-      <SubjectFields
-        {...{ lab, subject, hasParameters, hasAfter, onChange }}
-        errors={error?.items ?? []}
-      />
+      {(!isFolded || error !== null) && (
+        <SubjectFields {...{ lab, errors, onInput, onCommit }} subject={edited ?? subject} />
+      )}
+      <RunStatusNote errors={errors} />
     </form>
   );
 }
@@ -50,38 +57,25 @@ const NOTHING = "-";
 /** A dropdown of a lab's scenarios, and of "other flags…", for which `onChange` gets null. */
 export function ScenarioSelect({
   lab,
-  label = "Scenario",
   value,
-  guess = null,
   placeholder = "",
-  isDisabled = false,
   onChange,
 }: {
-  lab: Pick<LabSummary, "scenarios" | "unlisted">;
-  label?: string;
-  /** Null if nothing is selected. */
-  value: Pick<Subject, "scenario"> | null;
-  /** The scenarios to list first. */
-  guess?: GuessedScenario | null;
-  /** Shown while nothing is selected. */
+  /** Null while it is loading. */
+  lab: LabSummary | null;
+  value: Subject | null;
+  /** Shown while `value` is null. */
   placeholder?: string;
-  isDisabled?: boolean;
   onChange(scenario: string | null): void;
 }) {
-  const closest = (guess === null ? [] : [guess.id, ...guess.others]).flatMap((id) =>
-    lab.scenarios.filter((scenario) => scenario.id === id),
-  );
-  const others = lab.scenarios.filter((scenario) => !closest.includes(scenario));
-  const groups = Map.groupBy([...closest, ...others], (scenario) =>
-    closest.includes(scenario) ? "Closest" : scenario.suite,
-  );
+  const groups = Map.groupBy(lab?.scenarios ?? [], ({ suite }) => suite);
   const selectedId = value?.scenario ?? null;
-  const isUnlisted = selectedId !== null && !lab.scenarios.some(({ id }) => id === selectedId);
+  const isUnlisted =
+    lab && selectedId !== null && !lab.scenarios.some(({ id }) => id === selectedId);
   return (
     <label class="scenario">
-      <span>{label}</span>{" "}
+      <span>Scenario</span>{" "}
       <select
-        disabled={isDisabled}
         value={value === null ? NOTHING : (selectedId ?? OTHER_FLAGS)}
         onChange={({ currentTarget: { value: id } }) => onChange(id === OTHER_FLAGS ? null : id)}
       >
@@ -105,28 +99,18 @@ export function ScenarioSelect({
             ))}
           </optgroup>
         ))}
-        <option value={OTHER_FLAGS}>other flags…</option>
+        {lab !== null && <option value={OTHER_FLAGS}>other flags…</option>}
       </select>
     </label>
   );
 }
 
-/** A dropdown of the labs. Choosing a lab resets the scenario. */
-export function LabSelect({
-  value,
-  onChange,
-}: {
-  value: string;
-  onChange(subject: Subject): void;
-}) {
+export function LabSelect({ value, onChange }: { value: string; onChange(lab: string): void }) {
   const { labs } = useSession().session.site;
   return (
     <label>
       <span>Lab</span>
-      <select
-        value={value}
-        onChange={({ currentTarget }) => onChange(defaultSubject(currentTarget.value))}
-      >
+      <select value={value} onChange={({ currentTarget }) => onChange(currentTarget.value)}>
         {labs.map((lab) => (
           <option key={lab.id} value={lab.id}>
             {lab.name}

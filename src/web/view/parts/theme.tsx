@@ -1,4 +1,5 @@
 import { useState } from "preact/hooks";
+import { readStored, writeStored } from "../../engine/browser_storage.ts";
 
 /** `auto` follows the system. */
 const THEMES = ["auto", "light", "dark"] as const;
@@ -6,14 +7,9 @@ type Theme = (typeof THEMES)[number];
 
 const KEY = "assay-theme";
 
-/** Reads the saved theme. Returns `auto` if there is none, or if the browser blocks storage. */
 function storedTheme(): Theme {
-  try {
-    const stored = localStorage.getItem(KEY);
-    return THEMES.find((theme) => theme === stored) ?? "auto";
-  } catch {
-    return "auto";
-  }
+  const stored = readStored("localStorage", KEY);
+  return THEMES.find((theme) => theme === stored) ?? "auto";
 }
 
 export function ThemeButton() {
@@ -23,11 +19,7 @@ export function ThemeButton() {
     setTheme(next);
     if (next === "auto") delete document.documentElement.dataset["theme"];
     else document.documentElement.dataset["theme"] = next;
-    try {
-      localStorage.setItem(KEY, next);
-    } catch {
-      // Without storage, the choice lasts only for this visit.
-    }
+    writeStored("localStorage", KEY, next);
   };
   return (
     <button type="button" class="quiet" onClick={choose} title={`Switch to ${next}`}>

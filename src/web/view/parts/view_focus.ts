@@ -7,12 +7,12 @@ export function isFocusFree(): boolean {
   return activeElement === body || activeElement?.matches("#content, #content h1") === true;
 }
 
-/** Focuses a view's heading when the tab changes, waiting for the view to load if necessary. */
-export function useFocusOnView(tab: Tab): void {
-  const shown = useRef(tab);
+/** Focuses a view's heading when the view changes, waiting for the view to load if necessary. */
+export function useFocusOnView(view: Tab | "home"): void {
+  const shown = useRef(view);
   useEffect(() => {
-    if (shown.current === tab) return;
-    shown.current = tab;
+    if (shown.current === view) return;
+    shown.current = view;
     const main = document.getElementById("content") as HTMLElement;
     const focus = (): boolean => {
       const heading = main.querySelector("h1");
@@ -28,5 +28,5 @@ export function useFocusOnView(tab: Tab): void {
     const observer = new MutationObserver(() => focus() && observer.disconnect());
     observer.observe(main, { childList: true, subtree: true });
     return () => observer.disconnect();
-  }, [tab]);
+  }, [view]);
 }

@@ -7,6 +7,7 @@ import {
   IF_COURSE,
   IF_SPECIFICATION,
 } from "../../../report/course/course_messages.ts";
+import { defaultSubject } from "../../../report/links/page_url.ts";
 import type { SuiteSummary } from "../../engine/protocol.ts";
 import { crossLine, examLine } from "../../model/exam_line.ts";
 import { describeJobError, engineJob } from "../../model/session/jobs.ts";
@@ -40,7 +41,7 @@ export function SuitesView() {
         published hashes are {withCourseLink("the course's")}. The others come {FROM_SPECIFICATION}.
       </p>
       <div class="subject">
-        <LabSelect value={lab} onChange={(next) => change({ subject: next }, "push")} />
+        <LabSelect value={lab} onChange={(id) => change({ subject: defaultSubject(id) }, "push")} />
       </div>
       <Alert text={error && `The suites could not be loaded: ${describeJobError(error)}`} />
       <section class="recommended" aria-labelledby="recommended">

@@ -5,10 +5,10 @@ import {
   describeHealedState,
   describeShownParameters,
 } from "../../../report/runs/scenario_messages.ts";
-import type { Question } from "../../model/run_draft.ts";
+import { listAnswers } from "../../model/run_answers.ts";
 import { nameSubmission } from "../../model/session/check.ts";
-import { isReproducedGuess } from "../../model/unknown_run.ts";
-import { useSession } from "../parts/session.ts";
+import { useRun, useSession } from "../parts/session.ts";
+import { AnswerButton } from "./answer_button.tsx";
 
 const ENDS_EARLY = "This dump ends early, or has a wrong length field.";
 
@@ -16,8 +16,26 @@ const ENDS_EARLY = "This dump ends early, or has a wrong length field.";
 export const QUESTION_ID = "question";
 
 /** Asks the user which run wrote the submission, when Assay can't tell. */
-export function RunQuestion({ recognised, guess }: Question) {
+export function RunQuestion() {
+  const { recognised } = useSession().check;
+  const { lab } = useRun();
+  const answers = recognised && recognised !== "unknown" ? listAnswers(recognised, lab) : [];
+  return (
+    <div class="question">
+      <QuestionText />
+      {answers.map((answer) => (
+        <AnswerButton key={answer.label} {...answer} />
+      ))}
+      <p class="hint">
+        {answers.length > 0 ? "Or choose" : "Choose"} a scenario above, or enter your flags.
+      </p>
+    </div>
+  );
+}
+
+function QuestionText() {
   const { check } = useSession();
+  const { recognised, guess } = check;
   const what = nameSubmission(check);
   const report = check.ofDump.verified?.report ?? null;
   const {
@@ -27,33 +45,33 @@ export function RunQuestion({ recognised, guess }: Question) {
     ambiguous_with = null,
     healed = null,
     named = null,
+    is_fitting: isReproduced = false,
   } = recognised === "unknown" ? {} : (recognised ?? {});
   if (named !== null) {
     const { lab, scenario } = check.page.subject ?? named;
     return (
-      <div class="question">
+      <>
         <h2 id={QUESTION_ID}>Which run wrote this {what}?</h2>
         <p>
           Its name says {named.lab} {named.scenario}, but its content points to {lab}{" "}
           {scenario ?? "with other flags"}.
         </p>
-      </div>
+      </>
     );
   }
   if (healed !== null && guess !== null) {
     return (
-      <div class="question">
+      <>
         <h2 id={QUESTION_ID}>Did your run stop when {healed.procedure} returned?</h2>
         <p>
           {describeHealedState(guess.id, healed)}. If your run went on to the end, check the final
           state to see the cause.
         </p>
-      </div>
+      </>
     );
   }
-  const isReproduced = isReproducedGuess(recognised);
   const heading = isReproduced
-    ? `Did you run scenario ${recognised.subject.scenario}?`
+    ? `Did you run scenario ${guess?.id}?`
     : `Which run wrote this ${what}?`;
   const mayBeCorrect = parseError === null && (report === null || !isImpossibleDump(report));
   const advice =
@@ -61,7 +79,7 @@ export function RunQuestion({ recognised, guess }: Question) {
       ? "Check that you pasted the whole listing."
       : "Check how your program writes lengths, that it flushes its output, and that the whole file was copied.";
   return (
-    <div class="question">
+    <>
       <h2 id={QUESTION_ID}>{isTruncated ? ENDS_EARLY : heading}</h2>
       {isReproduced && mayBeCorrect && (
         <p>
@@ -75,6 +93,7 @@ export function RunQuestion({ recognised, guess }: Question) {
         </p>
       )}
       {ambiguous_with !== null && <p>{capitalise(describeAmbiguousScenario(ambiguous_with))}.</p>}
+      {recognised === "unknown" && what !== "hash" && <p>Assay doesn't recognise its lab.</p>}
       {what === "hash" && ambiguous_with === null && (
         <p>It isn't the expected hash of any listed scenario.</p>
       )}
@@ -90,6 +109,6 @@ export function RunQuestion({ recognised, guess }: Question) {
           Your {what} shows {describeShownParameters(shown)}.
         </p>
       )}
-    </div>
+    </>
   );
 }

@@ -8,16 +8,17 @@ import { describeJobError, jobKey } from "../../model/session/jobs.ts";
 import type { SubmittedFile } from "../../model/session/verify_inputs.ts";
 import { DumpBrowser } from "../bytes/browser.tsx";
 import { Alert } from "../parts/alert.tsx";
-import { choseRun, useJob, useSession, useStateOf } from "../parts/session.ts";
+import { useJob, useSession, useStateOf } from "../parts/session.ts";
+import { AnswerButton } from "./answer_button.tsx";
 import { CaseSearch, CaseView } from "./case_choice.tsx";
-import { FileDropPanel } from "./drop_panel.tsx";
+import { DropZone } from "./drop_zone.tsx";
 import { describeWithheld, PasteSourceNote, WithheldVerdict } from "./paste_notes.tsx";
 import { Announcement, VerdictHeading } from "./report.tsx";
 import { DumpSet } from "./several_dumps.tsx";
 
 /** The Verify tab for a custom lab. It shows the same text report as the API. */
 export function ServedView({ lab, subject }: { lab: ServedPreview; subject: Subject }) {
-  const { session, check, dispatch } = useSession();
+  const { session, check, alert, dispatch } = useSession();
   const { runLog, guess, named, source, ofCustom } = check;
   const submitted = check.dump ?? check.sha256;
   const report = ofCustom.result;
@@ -33,15 +34,14 @@ export function ServedView({ lab, subject }: { lab: ServedPreview; subject: Subj
   return (
     <div class="verify served">
       <h1 class="unseen">Verify a dump</h1>
-      <FileDropPanel
-        lab={lab}
-        before={
-          <>
-            <CaseSearch key={lab.id} lab={lab.id} chosen={scenario} />
-            {scenario !== null && <CaseView lab={lab.id} name={scenario} />}
-          </>
-        }
-      />
+      <section class="door" aria-labelledby="files">
+        <h2 id="files">Check a dump of {lab.name}</h2>
+        <CaseSearch key={lab.id} lab={lab.id} chosen={scenario} />
+        {scenario !== null && <CaseView lab={lab.id} name={scenario} />}
+        <DropZone
+          error={alert ?? describeJobError(ofCustom.error ?? check.error) ?? lab.error ?? null}
+        />
+      </section>
       <DumpSet />
       <PasteSourceNote subject={subject} />
       <Announcement verdict={withheld ?? (report && renderText(report))} cause={null} />
@@ -61,13 +61,9 @@ export function ServedView({ lab, subject }: { lab: ServedPreview; subject: Subj
               {held?.name ?? "The hash"} {named && `is named after ${named.scenario}. It `}matches
               the recording of {subject.scenario}, but a wrong output of another scenario could too.
             </p>
-            <p class="actions">
-              {[named ?? [], subject].flat().map((run) => (
-                <button key={run.scenario} type="button" onClick={() => dispatch(choseRun(run))}>
-                  Check as {run.scenario}
-                </button>
-              ))}
-            </p>
+            {[named ?? [], subject].flat().map((run) => (
+              <AnswerButton key={run.scenario} label={`Check as ${run.scenario}`} subject={run} />
+            ))}
           </>
         )}
         {otherLab && (

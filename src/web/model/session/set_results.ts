@@ -1,0 +1,50 @@
+import type { Subject } from "../../../report/links/page_url.ts";
+import { jobKey, type Need } from "./jobs.ts";
+import type { Site } from "./site.ts";
+import {
+  type DumpInSet,
+  followsRun,
+  type UserSubmission,
+  type VerifyInputs,
+} from "./verify_inputs.ts";
+
+/** The results of the dumps that were dropped together. */
+export interface SetResults {
+  readonly dumps: readonly DumpInSet[];
+  /** The run that all were checked against; null if each has its own scenario. */
+  readonly checkedAs: Subject | null;
+}
+
+interface DerivedSet {
+  /** The submission, with the set's open file as its content. */
+  readonly submission: UserSubmission | null;
+  /** Null if there is no set, or until it has been checked. */
+  readonly results: SetResults | null;
+  /** Whether it takes the results to know which file is open. */
+  readonly isPending?: boolean;
+  /** Why the event log that should be open isn't. */
+  readonly notice?: string | null;
+}
+
+/** Derives a set's results. `subject` is the session's run; null while that is unfinished. */
+export function deriveSet(
+  { run, submission }: VerifyInputs,
+  subject: Subject | null,
+  site: Site,
+  need: Need,
+): DerivedSet {
+  const set = submission?.set;
+  if (!set) return { submission, results: null };
+  if (!followsRun(set, run))
+    return { submission, results: set.recognised && { dumps: set.recognised, checkedAs: null } };
+  const inOneRun = { ...submission, beside: null };
+  if (subject === null) return { submission: inOneRun, results: null };
+  const { result: results, isPending } = need({
+    key: jobKey("set", set.id, subject),
+    run: async (engine) => (await import("./readers.ts")).checkSet(set, subject, site, engine),
+  });
+  if (!submission.opensFirstWrong) return { submission: inOneRun, results };
+  if (results === null) return { submission: inOneRun, results, isPending };
+  const { file, notice } = results.first;
+  return { submission: { ...inOneRun, content: { kind: "file", file } }, results, notice };
+}
