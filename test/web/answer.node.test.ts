@@ -251,8 +251,7 @@ test("a program with several bugs gets the nearest scenario, the correct tick an
   await page.getByRole("button", { name: "Check as scenario A" }).click();
   await page.locator(".next-step").getByText("--program ./YOUR_PROGRAM").waitFor();
   await page.getByText(`Runbook: Assay's row "a node's current_term"`).waitFor();
-  // The dump violates an invariant, so a link replaces the advice.
-  expect(await page.locator(".runbook").innerText()).toContain("in the manual");
+  expect(await page.locator(".runbook").innerText()).toContain("Each election raises the term");
   await dropFile(page, "digests.txt", await digestsFileOf(wrong));
   await page.getByRole("heading", { name: "in part Payloads are p00" }).waitFor();
   await page.getByText("That may reveal another cause.").waitFor();
