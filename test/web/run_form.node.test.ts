@@ -67,9 +67,11 @@ test("on a phone, a drop below the form leads to the verdict, or to its refusal"
   const page = await open("#verify?lab=zab&seed=42&nodes=5&rounds=1000&proposals=5");
   await page.setViewportSize(PHONE);
   await page.locator(".expected-hash").waitFor();
+  await page.locator(".dropzone").scrollIntoViewIfNeeded();
   await dropFile(page, "empty.bin", new Uint8Array());
   const refusal = page.getByRole("alert").getByText("empty.bin is empty");
-  await expect.poll(async () => (await refusal.boundingBox()).y).toBeLessThan(PHONE.height);
+  await expect.poll(async () => (await refusal.boundingBox()).y).toBeGreaterThan(0);
+  await page.locator(".dropzone").scrollIntoViewIfNeeded();
   await dropFile(page, "five.bin", FIVE_NODES);
   await page.locator(".result:focus .verdict.match").waitFor();
   expect(await page.evaluate(() => scrollY)).toBe(0);

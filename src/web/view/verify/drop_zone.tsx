@@ -1,17 +1,11 @@
-import { useEffect, useRef } from "preact/hooks";
 import { Alert } from "../parts/alert.tsx";
 import { FilesButton } from "../parts/drop.tsx";
 import { useTakeFiles } from "../parts/session.ts";
 
 /** Asks for the dump of one run. */
-export function DropZone({ error }: { error: string | null }) {
-  const zone = useRef<HTMLDivElement>(null);
-  // A long form may have pushed the zone below the screen.
-  useEffect(() => {
-    if (error !== null) zone.current?.scrollIntoView({ block: "nearest" });
-  }, [error]);
+export function DropZone({ error = null }: { error?: string | null }) {
   return (
-    <div class="dropzone" ref={zone}>
+    <div class="dropzone">
       <FilesButton isPrimary onFiles={useTakeFiles()}>
         Drop files here, or choose them
       </FilesButton>
