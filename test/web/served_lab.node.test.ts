@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
@@ -149,6 +149,31 @@ test("a lab that ignores a token doesn't offer the bytes, and says what the URL 
     await page.getByText("URL contains your dump").waitFor();
     expect(await page.getByRole("button", { name: "Show the bytes" }).count()).toBe(0);
     expect(await page.locator(".result").innerText()).not.toContain("PRIVATE");
+  }
+});
+
+test("a dump or a hash that equals the previous recording gets that cause", async () => {
+  const lab = mkdtempSync(join(tmpdir(), "suite-"));
+  onTestFinished(() => rmSync(lab, { recursive: true }));
+  const [before, after] = [Buffer.from("old"), Buffer.from("new")];
+  const hashes = { sha256: sha256Of(after), previous_sha256: sha256Of(before) };
+  const cases = { a: { flags: "-n 1", size_bytes: after.length, ...hashes } };
+  mkdirSync(join(lab, "golden"));
+  writeFileSync(join(lab, "cases.tsv"), "-n 1\ta\n");
+  writeFileSync(join(lab, "golden/a.bin"), after);
+  writeFileSync(join(lab, "golden/manifest.json"), JSON.stringify({ assay: 1, cases }));
+  const oracle = await startOracle({ labs: await serveLabFolders([lab]) });
+  onTestFinished(() => oracle.stop());
+  const link = `${oracle.url}/#verify?lab=${basename(lab)}&scenario=a`;
+  const { page } = await openPage({ context }, link);
+  await page.getByRole("heading", { name: "Check a dump of suite-" }).waitFor();
+  for (const [content, heading] of [
+    [before, /^MISMATCH old.out/],
+    [Buffer.from(sha256Of(before)), /^MISMATCH The hash/],
+  ] as const) {
+    await dropFile(page, "old.out", content);
+    await page.getByRole("heading", { name: heading }).waitFor();
+    expect(await page.locator(".result pre").innerText()).toContain("previous recording");
   }
 });
 
