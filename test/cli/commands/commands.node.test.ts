@@ -640,7 +640,13 @@ describe("known failures", () => {
       `# why\nzab/B\nzab/D ${FIELD}\n`,
       "1 failed",
     ],
-    ["some cases of a pattern pass", "zab/*\n", "zab/B\nzab/D\n", "4 unexpectedly passed"],
+    ["some cases of a pattern pass", "zab/?\n", "zab/B\nzab/D\n", "4 unexpectedly passed"],
+    [
+      "such a pattern also covers other suites",
+      "zab/B*\nzab/*\n",
+      "zab/B*\nzab/B\nzab/D\nzab/K??\nzab/B??\nzab/T??\nzab/P001\nzab/S???\nzab/R???\nzab/X???\nzab/large\n",
+      "4 unexpectedly passed",
+    ],
   ])("need a corrected list if %s", async (_, list, corrected, total) => {
     const { code, stdout, stderr } = await exams(list);
     expect(code).toBe(1);

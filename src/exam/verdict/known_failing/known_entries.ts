@@ -148,8 +148,17 @@ export function formatKnownEntry(
   field: string | null,
   comment: string,
 ): string {
-  const glob = `${program === null ? "" : `${program}:`}${quoteName(name)}`;
-  return [glob, field && patternOf(field), comment].filter(Boolean).join(" ");
+  return formatGlobEntry(program, quoteName(name), field, comment);
+}
+
+export function formatGlobEntry(
+  program: string | null,
+  glob: string,
+  field: string | null,
+  comment: string,
+): string {
+  const cases = program === null ? glob : `${program}:${glob}`;
+  return [cases, field && patternOf(field), comment].filter(Boolean).join(" ");
 }
 
 /** Turns a field's name into a glob without separators: `line 3` becomes `line?3`. */

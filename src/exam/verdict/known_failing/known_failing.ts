@@ -1,9 +1,10 @@
 import type { Case } from "../../exam.ts";
-import { type NamedCase, shortName } from "../../plan/case_names.ts";
+import { type NamedCase, nameMatcher, shortName } from "../../plan/case_names.ts";
 import { findCrossStandings, isCrashField, type Standing, standingOf } from "../standing.ts";
 import {
   chooseField,
   coversField,
+  formatGlobEntry,
   formatKnownEntry,
   indexEntries,
   type KnownEntry,
@@ -321,8 +322,27 @@ export class KnownFailing {
           this.formatEntry(failure.program, name, failure.field, comment),
         );
       }),
-      ...unexamined.map(({ name }) => this.formatEntry(prefix, name, field, comment)),
+      ...this.formatUnexamined(entry, unexamined),
     ];
+  }
+
+  /**
+   * Keeps an entry for the cases that didn't run. A built-in lab's other suites have hundreds, so a
+   * whole series such as S001 to S200 stays one wildcard.
+   */
+  private formatUnexamined({ prefix, field, comment }: KnownEntry, cases: readonly NamedCase[]) {
+    const series = Map.groupBy(cases, ({ name }) =>
+      this.isCustomLab || !/^\w+\/[A-Z]\d+$/.test(name) ? name : name.replace(/\d(?=\d*$)/g, "?"),
+    );
+    return [...series].flatMap(([glob, members]) => {
+      const matches = nameMatcher(glob);
+      const isWhole =
+        members.length > 1 &&
+        this.suite.filter(({ name }) => matches(name)).length === members.length;
+      return isWhole
+        ? formatGlobEntry(prefix, glob, field, comment)
+        : members.map(({ name }) => this.formatEntry(prefix, name, field, comment));
+    });
   }
 
   /** Whether a crash has its own entry, so that a wildcard which also matches the case may stay. */
