@@ -3,7 +3,7 @@ import { visibleCommand } from "../../report/text_parts/visible.ts";
 import type { Answer } from "../answer/answer.ts";
 
 /**
- * Groups the programs whose reports are the same apart from their names and commands, in program
+ * Groups the failing programs whose reports are the same apart from their names and commands, in program
  * order. `render` gives one program's report.
  */
 export function groupSameReports(
@@ -20,5 +20,8 @@ export function groupSameReports(
       .replaceAll(quotedOption("program", exam.program), "")
       .replaceAll(visibleCommand(exam.program), "");
   };
-  return [...Map.groupBy(answers, withoutCommands).values()];
+  const groups = Map.groupBy(answers, (answer) =>
+    answer.status === "passed" ? answer : withoutCommands(answer),
+  );
+  return [...groups.values()];
 }

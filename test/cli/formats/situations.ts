@@ -235,7 +235,7 @@ const CUSTOM_LABS: Situation[] = [
     command: `exam --lab ./lab ${SAVED}`,
     code: 1,
     essentials: ["lab/short"],
-    cells: ["line[5]", '"1"', '"2"'],
+    cells: ['[name="sum"].content.line[1]', '"1"', '"2"'],
   },
   {
     name: "folders as the dumps of ports that disagree",

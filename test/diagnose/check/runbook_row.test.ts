@@ -127,10 +127,7 @@ async function reportOnChange(id, kind, by = 1) {
   return reportOn(scenario, changed(scenario, kind, by));
 }
 
-/** Most changed fields also break an invariant, which would withhold Assay's advice. */
-const withoutViolations = (report) => ({ ...report, violations: [] });
-
-/** A changed count or length leaves the dump unparsable, which would withhold the advice too. */
+/** A changed count or length leaves the dump unparsable, which would withhold the advice. */
 function withoutParseError(report) {
   const { unreadable: _, ...first_divergence } = report.first_divergence;
   return { ...report, first_divergence };
@@ -169,7 +166,7 @@ describe.each(LABS.map(({ id }) => id))("%s", (id) => {
         expect(details).toContain(`: ${corrected_advice ?? culprit.text}\n`);
         // The short report cites one row, preferably the published one, but gives the advice of the
         // most specific row.
-        const short = renderText(withoutParseError(withoutViolations(report)));
+        const short = renderText(withoutParseError(report));
         const [, where, advice] = /runbook .*?"(.*?)".*?: (.*)\n(?! {3})/.exec(short);
         expect([where, advice]).toEqual([named.where, corrected_advice ?? culprit.text]);
       }
@@ -194,7 +191,7 @@ test.each([
     const report = await reportOnChange(id, kind, by);
     const { culprit, corrected_advice } = report.first_divergence;
     expect(corrected_advice !== undefined).toBe(isHigh);
-    expect(describeRunbook(withoutViolations(report)).includes(culprit.text)).toBe(!isHigh);
+    expect(describeRunbook(report).includes(culprit.text)).toBe(!isHigh);
   },
 );
 
@@ -202,7 +199,7 @@ test("corrected advice is marked as Assay's, and leaves the published row's JSON
   const high = await reportOnChange("zab", "nodes[].current_epoch", 1);
   const low = await reportOnChange("zab", "nodes[].current_epoch", -1);
   expect(high.first_divergence.culprit).toEqual(low.first_divergence.culprit);
-  expect(describeRunbook(withoutViolations(high))).toBe(
+  expect(describeRunbook(high)).toBe(
     `Row "a node's current_epoch or accepted_epoch". Assay's advice: ${high.first_divergence.corrected_advice}`,
   );
 });
@@ -253,9 +250,11 @@ test("if the bytes show the cause, the line says where the row's advice is", asy
 });
 
 test("withheld advice points to --details, which shows it", async () => {
-  const report = await reportOnChange("zab", "nodes[].current_epoch", 1);
+  const changed = await reportOnChange("zab", "nodes[].current_epoch", 1);
+  const first_divergence = { ...changed.first_divergence, unreadable: "it ends early" };
+  const report = { ...changed, first_divergence };
   expect(renderText(report)).toContain('accepted_epoch"; --details shows its advice\n');
-  expect(renderText(report, undefined, true)).toContain(report.first_divergence.corrected_advice);
+  expect(renderText(report, undefined, true)).toContain(first_divergence.corrected_advice);
 });
 
 test("a reworded row keeps the course's text for the details, and isn't withheld as a guess", async () => {
@@ -313,7 +312,7 @@ test.each([
   for (const { path, offset } of scenario.fields) wrong[offset] = values[path] ?? wrong[offset];
   const report = await reportOn(scenario, wrong);
   expect(idsOf(report)).toEqual([id, "role"]);
-  expect(describeRunbook(withoutViolations(report))).toMatch(
+  expect(describeRunbook(report)).toMatch(
     isBlamed ? /: Check the enum values/ : /: The enum values look correct/,
   );
 });
