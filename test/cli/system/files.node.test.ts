@@ -10,13 +10,14 @@ import { published, temporaryFolder, write } from "../support.ts";
 const byPowerShell = (text: string): Uint8Array =>
   Buffer.from(`\ufeff${text.replaceAll("\n", "\r\n")}`, "utf16le");
 
-test("a suite and a known-failing list may be written by PowerShell", () => {
+test("a suite and a known-failing list may be written by PowerShell", async () => {
   const folder = temporaryFolder();
   const suite = write(folder, "s.txt", byPowerShell(`# mine\n${published("A").flags}\tfirst\n`));
   expect(suiteCases(zab, suite).map(({ name }) => name)).toEqual(["zab/first"]);
   const list = write(folder, "k.txt", byPowerShell("# wrong\nzab/A\n"));
   const commandLine = readCommandLine({ args: ["--known-failing", list] }, ["known-failing"]);
-  const known = readKnownFailing({ commandLine, id: "zab", cases: [] }, [], []);
+  const lab = { commandLine, id: "zab", cases: [], listAllCases: async () => [] };
+  const known = await readKnownFailing(lab, [], []);
   expect(known.review([[caseOf("zab/A", "passed")]])).toMatchObject({ stale: [] });
   expect(known.correct([])).toBe("# wrong\n");
 });
