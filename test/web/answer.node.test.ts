@@ -272,7 +272,11 @@ test("a field written with too few bytes shows its value, and isn't called missi
 
 test("an invalid value in a link opens the form at its field", { tags: "deep" }, async () => {
   const page = await open("#verify?lab=raft&seed=abc&nodes=3&rounds=9&proposals=1");
+  await page.locator("[aria-invalid=true]").waitFor();
   await dropFile(page, "dump.bin", dumpWith(scenarioById(raft, "D")));
   await page.locator(".with-form").getByRole("status").getByText('seed is "abc"').waitFor();
+  // The form takes the focus only when it appears beside a dump, as it does from the new link.
+  await expect.poll(() => page.url()).toContain("dump=");
+  await page.reload();
   expect(await page.locator("[aria-invalid=true]:focus").inputValue()).toBe("abc");
 });
