@@ -239,7 +239,7 @@ test("digests may have CR LF line endings, as in an exam", { tags: "deep" }, asy
     "crlf.sh",
     `case "$*" in *--digests) ${right} | sed 's/$/\r/' ;; *) ${right} ;; esac`,
   );
-  expect(await job({ LAB: "kv", PROGRAM })).toMatchObject({
+  expect(await job({ LAB: "kv", REQUIRE: "digests", PROGRAM })).toMatchObject({
     code: 0,
     stdout: expect.stringContaining("digests in 2 cases"),
   });
