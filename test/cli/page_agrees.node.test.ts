@@ -20,6 +20,9 @@ import { runCli, script, temporaryFolder, write } from "./support.ts";
 /** Contents by path. A path that ends with a slash is an empty folder. */
 type Files = Readonly<Record<string, string>>;
 
+/** None of these files is a built-in lab's dump, so the site needs no labs. */
+const SITE = { labs: [], served: [] };
+
 function writeFiles(files: Files): string {
   const folder = temporaryFolder();
   for (const [path, content] of Object.entries(files)) {
@@ -89,7 +92,7 @@ test.each<[string, Files, Record<string, string[]>, string]>([
   );
   const onPage = async () => {
     const roots = ["a", "b", ...layouts].map((name) => dropped(cwd, name));
-    const { folders, ...drop } = await readComparedDrop(roots, null);
+    const { folders, ...drop } = await readComparedDrop(roots, null, [], SITE);
     const settings = { layouts: drop.layouts, ...options };
     const compare = async ([a, b]: typeof drop.files, selection = {}) => {
       const { report } = await compareDroppedFiles({ ...settings, ...selection, files: [a, b] });
@@ -112,7 +115,7 @@ test.each<[string, Files, Record<string, string[]>, string]>([
 test("loose files that Compare pairs by a word get no verdict", async () => {
   const names = ["1.bin", "2.bin", "1-rust.bin", "2-rust.bin"];
   const roots = names.map((name) => looseRoot(new File(["x"], name)));
-  const { folders } = await readComparedDrop(roots, null);
+  const { folders } = await readComparedDrop(roots, null, [], SITE);
   const { whole, rows } = await compareDroppedFolders({ layouts: [], folders });
   expect([whole.verdict, rows[0].finding]).toEqual([
     NO_VERDICT,
