@@ -102,9 +102,9 @@ export function areOnlyFollowersWrong(lab: Lab, cases: readonly ComparedCase[]):
 }
 
 /**
- * Finds a wrong follower that was never cut off, so that the heal isn't at fault. A program may
- * choose its own default cut, so that takes more wrong followers than any such cut holds. Finds
- * none if a follower that was cut off is wrong right after the heal too.
+ * Finds a wrong follower that was never cut off, which points away from the heal. Without --cut, a
+ * program chooses its own followers, so more than `maxCut` of them must be wrong. Returns undefined
+ * if a follower that was cut off is wrong right after the heal.
  */
 function findUncutFollower(
   { maxCut }: CatchUp,

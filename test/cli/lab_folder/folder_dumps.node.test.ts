@@ -96,7 +96,7 @@ test.each([
   expect([result.outcome, result.report?.files.file]).toEqual([outcome, undefined]);
 });
 
-test("a file in place of the folder is compared with the joined text", async () => {
+test("a dump that is a file, not a folder, is compared with the joined text", async () => {
   const { lab } = await record("", writerOf({ a: "1\n" }));
   expect((await examine(lab, 'echo 1 > "$1"')).text).toContain('"== a, 2 bytes"');
 });

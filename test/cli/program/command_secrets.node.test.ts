@@ -5,7 +5,7 @@ import { examine } from "../lab_folder/all_formats.ts";
 import { writeLab } from "../lab_folder/input_lab.ts";
 import { script, temporaryFolder } from "../support.ts";
 
-/** What a report shows for the variable `name`. */
+/** Formats the assignment that a report shows instead of the secret in `name`. */
 const asked = (name: string, variable = name) => `${name}="\${${variable}:?}"`;
 
 test.each([
