@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { compare } from "../../src/engine/files/compare.ts";
-import type { CompareOptions } from "../../src/engine/files/compare_options.ts";
 import { OptionError } from "../../src/engine/files/option_error.ts";
+import type { CompareOptions } from "../../src/files/diff/compare_options.ts";
 import { FORMS } from "../../src/files/diff/format_diff.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";

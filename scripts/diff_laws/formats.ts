@@ -5,7 +5,7 @@ import * as asn1 from "asn1js";
 import { encode as cbor } from "cbor2";
 import { zipSync } from "fflate";
 import { packTar } from "modern-tar";
-import type { CompareOptions } from "../../src/engine/files/compare_options.ts";
+import type { CompareOptions } from "../../src/files/diff/compare_options.ts";
 import { COLUMNS, type Column, type ModelRule, type Row } from "./model.ts";
 
 /** Writes the model's tables and rules in each format. */

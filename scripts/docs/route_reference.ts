@@ -3,7 +3,7 @@ import type { Endpoint } from "../../src/api/routes/endpoint.ts";
 import { DECLARED_ENDPOINTS, hasPostVariant } from "../../src/api/routes/index.ts";
 import { postVariantOf } from "../../src/api/routes/post_variant.ts";
 import { LIMITS } from "../../src/base/limits.ts";
-import { COMPARE_OPTIONS } from "../../src/engine/files/compare_options.ts";
+import { COMPARE_OPTIONS } from "../../src/files/diff/compare_options.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { anchorOfHeading } from "../../src/report/links/specification_address.ts";
 import { sizeText } from "./limit_tables.ts";

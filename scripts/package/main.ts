@@ -147,7 +147,7 @@ function writeDeclarations(): void {
   const read = (path: string): string => readFileSync(join(emitted, path), "utf8");
   const library = read("library.d.ts")
     .replaceAll("./report/schema.ts", "./report.js")
-    .replaceAll("./engine/files/compare_options.ts", "./compare_options.js")
+    .replaceAll("./files/diff/compare_options.ts", "./compare_options.js")
     .replaceAll("./base/errors.ts", "./errors.js");
   const left = /^(?:im|ex)port .*from "(?!\.\/(?:report|errors|compare_options)\.js")[^"]*"/m.exec(
     library,

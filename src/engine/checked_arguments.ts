@@ -1,14 +1,14 @@
 import { Problem } from "../base/errors.ts";
 import { isObject } from "../base/text/input_text.ts";
 import { didYouMean } from "../base/text/near_names.ts";
-import type { NamedFile } from "./files/compare.ts";
 import {
   COMPARE_OPTIONS,
   type CompareOption,
   type CompareOptions,
   type OptionValue,
   optionsFrom,
-} from "./files/compare_options.ts";
+} from "../files/diff/compare_options.ts";
+import type { NamedFile } from "./files/compare.ts";
 
 /**
  * Validates the library's arguments at run time, since JavaScript callers have no type checking.

@@ -7,7 +7,7 @@ import {
   type CompareOptions,
   type OptionValue,
   optionsFrom,
-} from "../../engine/files/compare_options.ts";
+} from "../../files/diff/compare_options.ts";
 import type { RequestRunContext } from "../capacity/request_run_context.ts";
 import { exampleDiffRequest } from "../http/diff_request.ts";
 import { MULTIPART_TYPE } from "../http/media_type.ts";

@@ -5,8 +5,8 @@ import { inputHref, queryValue } from "../../custom_labs/inputs/input_cases.ts";
 import type { LabWithSource } from "../../diagnose/served/lab_source.ts";
 import { customLabVersions } from "../../engine/custom_labs/check_custom.ts";
 import { formatServedCommand } from "../../engine/custom_labs/check_served.ts";
-import { givenValues } from "../../engine/files/compare_options.ts";
 import { leftOutOf } from "../../exam/verdict/exam_of.ts";
+import { givenValues } from "../../files/diff/compare_options.ts";
 import { listDeclaredFields } from "../../files/formats/kaitai/layout/declared_fields.ts";
 import type {
   LabDocument,

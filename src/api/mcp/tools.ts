@@ -7,7 +7,7 @@ import {
   COMPARE_OPTIONS,
   type CompareOption,
   describeOption,
-} from "../../engine/files/compare_options.ts";
+} from "../../files/diff/compare_options.ts";
 import { parameterTextsOf } from "../../labs/parts/parameter_types.ts";
 
 /** The tools for coding agents. Each calls an API endpoint, and inherits its limits and errors. */

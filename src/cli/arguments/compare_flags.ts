@@ -4,7 +4,7 @@ import {
   type CompareOptions,
   type OptionFile,
   optionsFrom,
-} from "../../engine/files/compare_options.ts";
+} from "../../files/diff/compare_options.ts";
 import { protectInput } from "../output/files/check_files.ts";
 import { readTextFile } from "../system/files.ts";
 import type { CommandLine } from "./options.ts";

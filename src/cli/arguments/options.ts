@@ -8,7 +8,7 @@ import {
   COMPARE_OPTIONS,
   type CompareOptionName,
   listItems,
-} from "../../engine/files/compare_options.ts";
+} from "../../files/diff/compare_options.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { describeUnknownLab, loadLabs } from "../../labs/lab_entry.ts";
 import { resolveScenario } from "../../labs/named_scenarios.ts";

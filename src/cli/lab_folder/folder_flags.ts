@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { CONFIG_FILE, LAYOUT_FILE } from "../../custom_labs/lab_files.ts";
-import { givenValues } from "../../engine/files/compare_options.ts";
+import { givenValues } from "../../files/diff/compare_options.ts";
 import type { Invocation } from "../arguments/usage.ts";
 import { isAbsent } from "../system/files.ts";
 import { labFolderOf, optionIn } from "./lab_option.ts";

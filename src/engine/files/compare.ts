@@ -4,6 +4,12 @@ import { mayBePasted } from "../../base/pasted/quick_check.ts";
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { detectDumpLab, differingLabs, isDumpOf } from "../../diagnose/check/check_dumps.ts";
 import type { LabWithSource } from "../../diagnose/served/lab_source.ts";
+import {
+  type CompareOptions,
+  listItems,
+  type OptionFile,
+  optionsFrom,
+} from "../../files/diff/compare_options.ts";
 import type { CompareSettings } from "../../files/diff/files_findings.ts";
 import { NothingCompared, withHint } from "../../files/diff/format_diff.ts";
 import type { BinaryFormat } from "../../files/formats/binary/binary_format.ts";
@@ -14,7 +20,6 @@ import { describeDecoding } from "../../report/files/files_summary.ts";
 import type { Report } from "../../report/schema.ts";
 import { compareInMemory } from "./compare_bytes.ts";
 import type { LongText } from "./compare_long.ts";
-import { type CompareOptions, listItems, type OptionFile, optionsFrom } from "./compare_options.ts";
 import type { ComparedPair } from "./compared_pair.ts";
 import { type DecodedFile, decodeFiles, isDecoding, type NamedFile } from "./decoded_files.ts";
 import { diffCommand } from "./diff_command.ts";

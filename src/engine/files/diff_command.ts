@@ -1,5 +1,5 @@
 import { fileWord, shellWord } from "../../base/text/shell_word.ts";
-import { type CompareOptions, givenValues } from "./compare_options.ts";
+import { type CompareOptions, givenValues } from "../../files/diff/compare_options.ts";
 
 export function diffCommand(
   names: readonly string[],

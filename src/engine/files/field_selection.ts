@@ -1,6 +1,7 @@
 import { ENCODINGS, splitAs } from "../../base/pasted/encodings.ts";
 import type { RunContext } from "../../base/run_context.ts";
 import { findAbsentNames } from "../../files/diff/compare_formats.ts";
+import { type CompareOptions, givenValues } from "../../files/diff/compare_options.ts";
 import type { ByteSpan, CompareSettings, TwoFiles } from "../../files/diff/files_findings.ts";
 import {
   type AbsentName,
@@ -14,7 +15,6 @@ import { describeUnknownField } from "../../files/formats/kaitai/naming/named_fi
 import type { Lab } from "../../labs/lab.ts";
 import { isDeepStep, readPath } from "../../trees/path.ts";
 import { readTolerance, TOLERANCE_FORMS, type Tolerance } from "../../trees/tolerance.ts";
-import { type CompareOptions, givenValues } from "./compare_options.ts";
 import { OptionError } from "./option_error.ts";
 
 type FilterOption = "ignore" | "only";

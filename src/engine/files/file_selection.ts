@@ -1,7 +1,7 @@
+import type { CompareOptions } from "../../files/diff/compare_options.ts";
 import { CONTENT } from "../../files/formats/binary/node_type.ts";
 import { entrySteps, type KeyStep, pathText, readPath } from "../../trees/path.ts";
 import { fitsKey } from "../../trees/selection.ts";
-import type { CompareOptions } from "./compare_options.ts";
 
 /** The `ignore` and `only` paths that apply inside one file. */
 export type FileSelection = Pick<CompareOptions, "ignore" | "only">;

@@ -3,11 +3,11 @@ import type { Work } from "../../base/work.ts";
 import { LayoutError } from "../../base/yaml/layout_error.ts";
 import { LabFileError } from "../../custom_labs/lab_files.ts";
 import { parseLayoutTexts } from "../../custom_labs/load_layout.ts";
+import type { OptionFile } from "../../files/diff/compare_options.ts";
 import {
   type LayoutFile,
   readLayoutInSlices,
 } from "../../files/formats/kaitai/layout/read_layout.ts";
-import type { OptionFile } from "./compare_options.ts";
 
 /**
  * Parses a layout and its imports; null if there are no files. Throws a Problem with the invalid

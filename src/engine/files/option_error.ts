@@ -1,5 +1,5 @@
 import { Problem } from "../../base/errors.ts";
-import type { CompareOptionName } from "./compare_options.ts";
+import type { CompareOptionName } from "../../files/diff/compare_options.ts";
 
 /**
  * An invalid option. Exposes the parts of its message, so that the command line can rephrase it

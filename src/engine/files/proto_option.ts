@@ -2,6 +2,7 @@ import type { Type } from "protobufjs";
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { Work } from "../../base/work.ts";
+import type { OptionFile } from "../../files/diff/compare_options.ts";
 import type { BinaryFormat } from "../../files/formats/binary/binary_format.ts";
 import {
   declaredSchema,
@@ -16,7 +17,6 @@ import {
   parseWithImports,
 } from "../../files/formats/binary/protobuf/proto_files.ts";
 import { protobufFormat } from "../../files/formats/binary/protobuf.ts";
-import type { OptionFile } from "./compare_options.ts";
 import { OptionError } from "./option_error.ts";
 
 export interface ParsedProtoOption {

@@ -1,8 +1,8 @@
 import { LIMITS } from "../../base/limits.ts";
 import { splitAs } from "../../base/pasted/encodings.ts";
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
+import type { CompareOptions } from "../../files/diff/compare_options.ts";
 import type { BinaryFormat } from "../../files/formats/binary/binary_format.ts";
-import type { CompareOptions } from "./compare_options.ts";
 import { formatIn } from "./field_selection.ts";
 import { OptionError } from "./option_error.ts";
 

@@ -1,8 +1,8 @@
 import { Problem } from "../../base/errors.ts";
 import { type CompareContext, Comparer } from "../../engine/files/compare.ts";
-import { type CompareOptions, listItems } from "../../engine/files/compare_options.ts";
 import { buildFileSelector, type FileSelection } from "../../engine/files/file_selection.ts";
 import { OptionError } from "../../engine/files/option_error.ts";
+import { type CompareOptions, listItems } from "../../files/diff/compare_options.ts";
 import {
   DESKTOP_METADATA,
   hasWord,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { listItems } from "../../../src/engine/files/compare_options.ts";
+import { listItems } from "../../../src/files/diff/compare_options.ts";
 import { asText, diff, expected, Problem } from "../../../src/library.ts";
 
 const LAYOUT = "meta: {id: unit, endian: le}\nseq: [{id: id, type: u1}, {id: hp, type: u2}]";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { checkLaws } from "../../../scripts/diff_laws/check.ts";
 import { LAW_FORMATS } from "../../../scripts/diff_laws/formats.ts";
-import { COMPARE_OPTIONS } from "../../../src/engine/files/compare_options.ts";
+import { COMPARE_OPTIONS } from "../../../src/files/diff/compare_options.ts";
 import { verdictOn } from "../../support/binary.ts";
 import { testRows } from "../../support/deep.ts";
 

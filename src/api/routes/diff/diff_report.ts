@@ -3,7 +3,7 @@ import { Problem } from "../../../base/errors.ts";
 import { LIMITS } from "../../../base/limits.ts";
 import { shellWord } from "../../../base/text/shell_word.ts";
 import { compare } from "../../../engine/files/compare.ts";
-import { givenValues } from "../../../engine/files/compare_options.ts";
+import { givenValues } from "../../../files/diff/compare_options.ts";
 import type { Registry } from "../../../labs/lab_entry.ts";
 import type { Report } from "../../../report/schema.ts";
 import { type DiffForm, fileOf, readDiffForm } from "../../bodies/diff_form.ts";

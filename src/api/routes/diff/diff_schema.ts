@@ -3,7 +3,7 @@ import {
   COMPARE_OPTIONS,
   type CompareOption,
   describeOption,
-} from "../../../engine/files/compare_options.ts";
+} from "../../../files/diff/compare_options.ts";
 
 function partOf(option: CompareOption) {
   const schemas = {

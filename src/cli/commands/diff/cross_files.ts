@@ -1,5 +1,4 @@
 import type { Comparer, NamedFile } from "../../../engine/files/compare.ts";
-import type { CompareOptions } from "../../../engine/files/compare_options.ts";
 import { diffCommand } from "../../../engine/files/diff_command.ts";
 import {
   baselineOfPeers,
@@ -11,6 +10,7 @@ import { crossCase } from "../../../exam/cross/cross_case.ts";
 import { groupOutputs } from "../../../exam/cross/group_outputs.ts";
 import { caseLines } from "../../../exam/text/case_lines.ts";
 import { buildExam } from "../../../exam/verdict/exam_of.ts";
+import type { CompareOptions } from "../../../files/diff/compare_options.ts";
 import type { Report } from "../../../report/schema.ts";
 import type { CommandLine } from "../../arguments/options.ts";
 import { exitCodeOf, notice, UsageError } from "../../arguments/usage.ts";

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { Comparer, type NamedFile } from "../../../engine/files/compare.ts";
-import { COMPARE_OPTIONS } from "../../../engine/files/compare_options.ts";
+import { COMPARE_OPTIONS } from "../../../files/diff/compare_options.ts";
 import { REGISTRY } from "../../../labs/registry.ts";
 import type { Report } from "../../../report/schema.ts";
 import { compareOptionsIn } from "../../arguments/compare_flags.ts";

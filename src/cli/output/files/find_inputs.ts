@@ -1,7 +1,7 @@
 import { accessSync, constants } from "node:fs";
 import { join } from "node:path";
 import { walkFolder } from "../../../build/walk_folder.ts";
-import { COMPARE_OPTIONS } from "../../../engine/files/compare_options.ts";
+import { COMPARE_OPTIONS } from "../../../files/diff/compare_options.ts";
 import { suiteById } from "../../../labs/parts/suite.ts";
 import { REGISTRY } from "../../../labs/registry.ts";
 import { endOfOptions, findLabFolders, optionValues } from "../../lab_folder/lab_option.ts";

@@ -10,7 +10,7 @@ import {
   givenValues,
   type OptionValue,
   optionsFrom,
-} from "../../../engine/files/compare_options.ts";
+} from "../../../files/diff/compare_options.ts";
 import type { InputFile, InputLayout, WholeResult } from "../../engine/protocol.ts";
 
 /**
