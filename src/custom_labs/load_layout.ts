@@ -1,18 +1,8 @@
 import { LIMITS } from "../base/limits.ts";
-import type { Work } from "../base/work.ts";
 import { LayoutError } from "../base/yaml/layout_error.ts";
 import { readYaml, readYamlString } from "../base/yaml/yaml_node.ts";
-import {
-  importsIn,
-  type LayoutText,
-  mainLayout,
-  importedFile as nameOfImport,
-} from "../files/formats/kaitai/layout/main_layout.ts";
-import {
-  type LayoutFile,
-  readLayout,
-  readLayoutInSlices,
-} from "../files/formats/kaitai/layout/read_layout.ts";
+import { importsIn } from "../files/formats/kaitai/layout/main_layout.ts";
+import { type LayoutFile, readLayout } from "../files/formats/kaitai/layout/read_layout.ts";
 import { CONFIG_FILE, LAYOUT_FILE, LabFileError, type LabFiles, readLabText } from "./lab_files.ts";
 
 /** A lab's layout, and the texts of all its files. */
@@ -71,30 +61,4 @@ function importedFile(path: string, from: string): string {
     } else if (part !== "." && part !== "") parts.push(part);
   }
   return `${parts.join("/")}.ksy`;
-}
-
-/**
- * Parses a layout and its imports; null if `texts` is empty. Throws a LabFileError if two files
- * share a name, or if the main layout leaves a file unimported.
- */
-export function* parseLayoutTexts(texts: readonly LayoutText[]): Work<LayoutFile | null> {
-  const byName = new Map(texts.map((layoutText) => [layoutText.file, layoutText]));
-  if (byName.size < texts.length) {
-    throw new LabFileError("two layouts have the same file name; name each file as it is imported");
-  }
-  const main = mainLayout(texts);
-  if (main === undefined) return null;
-  // Yield here, because finding the main layout has just parsed every file.
-  if (texts.length > 1) yield;
-  const unused = new Set(texts.filter((layoutText) => layoutText !== main));
-  const read = yield* readLayoutInSlices(main.file, main.text, (path) => {
-    const imported = byName.get(nameOfImport(path)) ?? null;
-    if (imported !== null) unused.delete(imported);
-    return imported;
-  });
-  const [other] = unused;
-  if (other === undefined) return read;
-  throw new LabFileError(
-    `${other.file} isn't imported; expected one layout and the files that it imports`,
-  );
 }

@@ -1,6 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
-import type { LabWithSource } from "../../diagnose/served/lab_source.ts";
 import { fieldsOf, isReadable } from "../../dumps/layout/fields.ts";
 import { FieldKinds } from "../../files/formats/kaitai/layout/field_kinds.ts";
 import type { LayoutFile } from "../../files/formats/kaitai/layout/read_layout.ts";
@@ -8,6 +7,13 @@ import { readDumpInSlices } from "../../files/formats/kaitai/read_dump.ts";
 import type { ParsedDump } from "../../files/formats/kaitai/walk/parsed_dump.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { findLabByMagic, registryOf } from "../../labs/lab_entry.ts";
+
+/** What a comparison needs of a custom lab. `source` is the built-in lab that it replaces. */
+export interface ReplacingLab {
+  readonly id: string;
+  readonly layout: LayoutFile | null;
+  readonly source: { readonly lab: Lab } | null;
+}
 
 /** The layout of a custom lab that replaces a built-in one. */
 export interface ServedLayout {
@@ -21,7 +27,7 @@ export interface ServedLayout {
  * fields equal the built-in layout's, which gives better reports.
  */
 export async function findServedLayout(
-  served: readonly LabWithSource[],
+  served: readonly ReplacingLab[],
   dumps: readonly Uint8Array[],
   runContext?: RunContext,
 ): Promise<ServedLayout | null> {

@@ -3,7 +3,6 @@ import { LIMITS } from "../../base/limits.ts";
 import { mayBePasted } from "../../base/pasted/quick_check.ts";
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { detectDumpLab, differingLabs, isDumpOf } from "../../diagnose/check/check_dumps.ts";
-import type { LabWithSource } from "../../diagnose/served/lab_source.ts";
 import {
   type CompareOptions,
   listItems,
@@ -18,6 +17,7 @@ import type { Lab } from "../../labs/lab.ts";
 import { findLabByMagic, findLabIn, type Registry } from "../../labs/lab_entry.ts";
 import { describeDecoding } from "../../report/files/files_summary.ts";
 import type { Report } from "../../report/schema.ts";
+import type { ReplacingLab } from "../custom_labs/served_layout.ts";
 import { compareInMemory } from "./compare_bytes.ts";
 import type { LongText } from "./compare_long.ts";
 import type { ComparedPair } from "./compared_pair.ts";
@@ -42,7 +42,7 @@ export interface CompareContext {
   /**
    * The custom labs that the oracle serves. One that replaces a built-in lab may supply a layout.
    */
-  readonly served?: readonly LabWithSource[];
+  readonly served?: readonly ReplacingLab[];
   /** How the rerun command invokes Assay. */
   readonly assay?: string;
   readonly runContext?: RunContext | undefined;
@@ -177,7 +177,7 @@ export class Comparer {
    * Finds the custom lab that replaces a built-in one. If there is one, the built-in hashes can't
    * say which file is correct.
    */
-  replacementOf({ id }: Lab): LabWithSource | null {
+  replacementOf({ id }: Lab): ReplacingLab | null {
     return this.context.served?.find(({ source }) => source?.lab.id === id) ?? null;
   }
 

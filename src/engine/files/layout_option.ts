@@ -1,9 +1,12 @@
 import { Problem } from "../../base/errors.ts";
 import type { Work } from "../../base/work.ts";
 import { LayoutError } from "../../base/yaml/layout_error.ts";
-import { LabFileError } from "../../custom_labs/lab_files.ts";
-import { parseLayoutTexts } from "../../custom_labs/load_layout.ts";
 import type { OptionFile } from "../../files/diff/compare_options.ts";
+import {
+  importedFile,
+  type LayoutText,
+  mainLayout,
+} from "../../files/formats/kaitai/layout/main_layout.ts";
 import {
   type LayoutFile,
   readLayoutInSlices,
@@ -26,7 +29,36 @@ export function* parseLayoutOption(files: readonly OptionFile[]): Work<LayoutFil
       return imported && textOf(imported);
     });
   } catch (error) {
-    if (!(error instanceof LayoutError || error instanceof LabFileError)) throw error;
-    throw new Problem("invalid-parameters", [{ parameter: "layout", detail: error.message }]);
+    throw error instanceof LayoutError ? invalidLayout(error.message) : error;
   }
+}
+
+function invalidLayout(detail: string): Problem {
+  return new Problem("invalid-parameters", [{ parameter: "layout", detail }]);
+}
+
+/**
+ * Parses a layout and its imports; null if `texts` is empty. Throws a Problem if two files
+ * share a name, or if the main layout leaves a file unimported.
+ */
+function* parseLayoutTexts(texts: readonly LayoutText[]): Work<LayoutFile | null> {
+  const byName = new Map(texts.map((layoutText) => [layoutText.file, layoutText]));
+  if (byName.size < texts.length) {
+    throw invalidLayout("two layouts have the same file name; name each file as it is imported");
+  }
+  const main = mainLayout(texts);
+  if (main === undefined) return null;
+  // Yield here, because finding the main layout has just parsed every file.
+  if (texts.length > 1) yield;
+  const unused = new Set(texts.filter((layoutText) => layoutText !== main));
+  const read = yield* readLayoutInSlices(main.file, main.text, (path) => {
+    const imported = byName.get(importedFile(path)) ?? null;
+    if (imported !== null) unused.delete(imported);
+    return imported;
+  });
+  const [other] = unused;
+  if (other === undefined) return read;
+  throw invalidLayout(
+    `${other.file} isn't imported; expected one layout and the files that it imports`,
+  );
 }
