@@ -16,7 +16,8 @@ import { partsThatDiffer } from "../text_parts/format_value.ts";
 import { IN_ANOTHER_ORDER, NOT_EXPECTED } from "../text_parts/phrases.ts";
 import { shorten } from "../text_parts/visible.ts";
 import { describeAlikeNames, disambiguate } from "./disambiguate.ts";
-import { explainLineDifference, explainNumberDifference } from "./number_hints.ts";
+import { explainNumberDifference } from "./number_hints.ts";
+import { explainLineDifference } from "./value_hints.ts";
 
 const SHOWN_CHARACTERS = 60;
 const MOVED_CHARACTERS = 30;

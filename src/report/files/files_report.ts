@@ -10,18 +10,14 @@ import type { Report } from "../schema.ts";
 import { NOT_EXPECTED } from "../text_parts/phrases.ts";
 import { alignmentDocument, skippedDocument } from "./alignment_messages.ts";
 import { binaryDocument, binaryNotes } from "./binary_messages.ts";
-import {
-  describeFilesCause,
-  describeLayoutDifference,
-  widthsDocument,
-} from "./files_cause_messages.ts";
+import { describeFilesCause, describeLayoutDifference, widthsDocument } from "./cause_messages.ts";
 import { describeNote, formatDocument, formatNotes } from "./format_messages.ts";
 import { encodingPlace, formatPlace, maskedValues } from "./format_place.ts";
 import { layoutDocument, layoutNotes } from "./layout_document.ts";
 import { caveatDocument } from "./match_messages.ts";
-import { describeOffByOne } from "./number_hints.ts";
 import { observationDocument } from "./observation_messages.ts";
 import { orderDocument } from "./order_messages.ts";
+import { describeOffByOne } from "./value_hints.ts";
 
 export interface FileNames {
   readonly expected: string;

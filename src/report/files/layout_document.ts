@@ -4,9 +4,9 @@ import type { LayoutFindings } from "../../files/diff/layout/layout_findings.ts"
 import type { ResizedField } from "../../files/diff/layout/resized_field.ts";
 import type { Difference } from "../../trees/difference.ts";
 import type { Report } from "../schema.ts";
+import { describeLengthUnits } from "./cause_messages.ts";
 import { differenceDocument, floatsDocument } from "./diff_document.ts";
 import { describeDifference, floatNotes } from "./difference_messages.ts";
-import { describeLengthUnits } from "./files_cause_messages.ts";
 
 type Files = NonNullable<Report["files"]>;
 type ReportedMembers = Pick<

@@ -2,8 +2,8 @@ import type { FilesFindings } from "../../files/diff/files_findings.ts";
 import type { FilesCause } from "../../files/diff/layout/causes/files_cause.ts";
 import type { Report } from "../schema.ts";
 import { IN_ANOTHER_ORDER } from "../text_parts/phrases.ts";
+import { describeLayoutDifference } from "./cause_messages.ts";
 import { describeOrder, HASH_MAP_ADVICE, SORT_RULE_ADVICE } from "./difference_messages.ts";
-import { describeLayoutDifference } from "./files_cause_messages.ts";
 import { formatOrder } from "./format_messages.ts";
 
 type OrderDocument = NonNullable<NonNullable<Report["files"]>["order"]>;
