@@ -7,10 +7,10 @@
 import { Problem } from "./base/errors.ts";
 import { hashInText } from "./base/hash_text.ts";
 import { hashInFile } from "./base/text/sent_instead.ts";
-import { checkedFile, checkedOptions, invalidArgument } from "./engine/checked_arguments.ts";
 import { expected as computeExpected } from "./engine/expected.ts";
-import { compare as compareFiles } from "./engine/files/compare.ts";
 import { verify as verifySubmission } from "./engine/verify.ts";
+import { checkedFile, checkedOptions, invalidArgument } from "./files/compare/checked_arguments.ts";
+import { compare as compareFiles } from "./files/compare/compare.ts";
 import type { OptionsBy } from "./files/diff/compare_options.ts";
 import type { Lab, Scenario } from "./labs/lab.ts";
 import { findLabIn, type LabEntry } from "./labs/lab_entry.ts";

@@ -1,8 +1,8 @@
 import { compareFiles } from "../../src/files/diff/compare_files.ts";
 import type { FilesFindings } from "../../src/files/diff/files_findings.ts";
 import type { LayoutFile } from "../../src/files/formats/kaitai/layout/read_layout.ts";
+import { reportOfFiles } from "../../src/files/report/files_report.ts";
 import { renderVerdict } from "../../src/report/dump/verdict_text.ts";
-import { reportOfFiles } from "../../src/report/files/files_report.ts";
 import type { Report } from "../../src/report/schema.ts";
 
 export type TwoFiles = readonly [expected: Uint8Array, actual: Uint8Array];

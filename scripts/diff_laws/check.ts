@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
-import { compare } from "../../src/engine/files/compare.ts";
-import { OptionError } from "../../src/engine/files/option_error.ts";
+import { compare } from "../../src/files/compare/compare.ts";
+import { OptionError } from "../../src/files/compare/option_error.ts";
 import type { CompareOptions } from "../../src/files/diff/compare_options.ts";
 import { FORMS } from "../../src/files/diff/format_diff.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";

@@ -1,6 +1,6 @@
 import { packTar } from "modern-tar";
-import { compare } from "../../src/engine/files/compare.ts";
 import { planFolders } from "../../src/exam/folders/compare_folders.ts";
+import { compare } from "../../src/files/compare/compare.ts";
 import type { CompareOptions } from "../../src/files/diff/compare_options.ts";
 import { pairNames } from "../../src/files/diff/paired_names.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";

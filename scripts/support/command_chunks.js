@@ -10,7 +10,7 @@ export const COMMAND_CHUNKS = {
     {
       name: "compare",
       priority: 1,
-      test: /[\\/]src[\\/](base[\\/]base64|engine[\\/]files[\\/]compare|report[\\/]text|labs[\\/](registry|named_scenarios)|files[\\/]formats[\\/](csv|lines[\\/]lines|json[\\/]open_json))\.ts$/,
+      test: /[\\/]src[\\/](base[\\/]base64|files[\\/]compare[\\/]compare|report[\\/]text|labs[\\/](registry|named_scenarios)|files[\\/]formats[\\/](csv|lines[\\/]lines|json[\\/]open_json))\.ts$/,
     },
     { name: "command_line", test: /[\\/]src[\\/]cli[\\/](main|commands[\\/]diff[\\/]diff)\.ts$/ },
   ],

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { readCases } from "../../src/custom_labs/cases/read_cases.ts";
+import { checkCustomHash, checkCustomOutput } from "../../src/custom_labs/check/check_custom.ts";
 import { customCase, openCustomLab, readGoldenDump } from "../../src/custom_labs/custom_lab.ts";
-import { checkCustomHash, checkCustomOutput } from "../../src/engine/custom_labs/check_custom.ts";
 import { reportSchema } from "../../src/report/schema.ts";
 import { renderText } from "../../src/report/text.ts";
 import { orchardDump, orchardFiles } from "../support/orchard.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { utf8Bytes } from "../../src/base/utf8_bytes.ts";
-import { Comparer } from "../../src/engine/files/compare.ts";
+import { Comparer } from "../../src/files/compare/compare.ts";
 import { renderText } from "../../src/report/text.ts";
 
 async function diffOf(right: string, wrong: string) {

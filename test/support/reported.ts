@@ -1,6 +1,6 @@
 import { compareFiles } from "../../src/files/diff/compare_files.ts";
 import type { CompareSettings } from "../../src/files/diff/files_findings.ts";
-import { reportOfFiles } from "../../src/report/files/files_report.ts";
+import { reportOfFiles } from "../../src/files/report/files_report.ts";
 import { renderText } from "../../src/report/text.ts";
 
 /**

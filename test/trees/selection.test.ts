@@ -1,8 +1,8 @@
 import { gzipSync, strToU8, zipSync } from "fflate";
 import { describe, expect, test } from "vitest";
 import { YieldCounter } from "../../src/base/work.ts";
-import { compare } from "../../src/engine/files/compare.ts";
-import { compareLong } from "../../src/engine/files/compare_long.ts";
+import { compare } from "../../src/files/compare/compare.ts";
+import { compareLong } from "../../src/files/compare/compare_long.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import { differencesOf, reportOn, verdictOn } from "../support/binary.ts";
 

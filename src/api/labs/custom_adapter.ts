@@ -6,6 +6,8 @@ import {
   describeCases,
   describeUnrecordedCases,
 } from "../../custom_labs/cases/unrecorded_cases.ts";
+import { customLabVersions } from "../../custom_labs/check/check_custom.ts";
+import { caseUrl, checkServed, formatServedCommand } from "../../custom_labs/check/check_served.ts";
 import {
   type CustomLab,
   createAnnotator,
@@ -14,18 +16,11 @@ import {
   readGoldenDump,
 } from "../../custom_labs/custom_lab.ts";
 import { LabFileError, type ServedLab } from "../../custom_labs/lab_files.ts";
-import { chooseFileName } from "../../custom_labs/printed_files.ts";
+import { caseOfParameters, parameterNames } from "../../custom_labs/served/case_parameters.ts";
+import { type LabWithSource, withSource } from "../../custom_labs/served/lab_source.ts";
 import { DigestsComparator } from "../../diagnose/digests/digests_comparator.ts";
 import { recordedDigests } from "../../diagnose/digests/expected_digests.ts";
 import { runComparator } from "../../diagnose/digests/feed.ts";
-import { caseOfParameters, parameterNames } from "../../diagnose/served/case_parameters.ts";
-import { type LabWithSource, withSource } from "../../diagnose/served/lab_source.ts";
-import { customLabVersions } from "../../engine/custom_labs/check_custom.ts";
-import {
-  caseUrl,
-  checkServed,
-  formatServedCommand,
-} from "../../engine/custom_labs/check_served.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
 import { SCHEMA_VERSION } from "../../labs/version.ts";
@@ -37,6 +32,7 @@ import {
   partQuery,
 } from "../../report/runs/digests_report.ts";
 import { postCommand } from "../../report/text_parts/curl_command.ts";
+import { chooseFileName } from "../../report/text_parts/printed_files.ts";
 import { createLinesFeed } from "../bodies/lines_body.ts";
 import { extractCustomLabHash } from "../bodies/submission_body.ts";
 import type { RequestRunContext } from "../capacity/request_run_context.ts";

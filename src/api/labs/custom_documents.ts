@@ -1,10 +1,10 @@
 import type * as z from "zod";
 import { plural } from "../../base/text/plural.ts";
+import { customLabVersions } from "../../custom_labs/check/check_custom.ts";
+import { formatServedCommand } from "../../custom_labs/check/check_served.ts";
 import { type CustomLab, expectationOf } from "../../custom_labs/custom_lab.ts";
 import { inputHref, queryValue } from "../../custom_labs/inputs/input_cases.ts";
-import type { LabWithSource } from "../../diagnose/served/lab_source.ts";
-import { customLabVersions } from "../../engine/custom_labs/check_custom.ts";
-import { formatServedCommand } from "../../engine/custom_labs/check_served.ts";
+import type { LabWithSource } from "../../custom_labs/served/lab_source.ts";
 import { leftOutOf } from "../../exam/verdict/exam_of.ts";
 import { givenValues } from "../../files/diff/compare_options.ts";
 import { listDeclaredFields } from "../../files/formats/kaitai/layout/declared_fields.ts";

@@ -1,5 +1,5 @@
 import { Problem } from "../../base/errors.ts";
-import type { LabWithSource } from "../../diagnose/served/lab_source.ts";
+import type { LabWithSource } from "../../custom_labs/served/lab_source.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
 import type { AppContext } from "../http/app_env.ts";
 import { servedLabs } from "../http/custom_labs.ts";

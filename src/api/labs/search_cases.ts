@@ -2,10 +2,10 @@ import { LIMITS } from "../../base/limits.ts";
 import { textIn } from "../../base/pasted/read_pasted.ts";
 import { requiredOutput } from "../../custom_labs/cases/case_output.ts";
 import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
+import { commandsFor } from "../../custom_labs/check/check_served.ts";
 import { expectationOf, readListedFile } from "../../custom_labs/custom_lab.ts";
 import { inputHref } from "../../custom_labs/inputs/input_cases.ts";
-import type { LabWithSource } from "../../diagnose/served/lab_source.ts";
-import { commandsFor } from "../../engine/custom_labs/check_served.ts";
+import type { LabWithSource } from "../../custom_labs/served/lab_source.ts";
 import { idInLab } from "../../labs/parts/suite.ts";
 import type { CaseMatches } from "../../report/links/case_matches.ts";
 

@@ -3,7 +3,6 @@ import { basename } from "node:path";
 import { type ParseArgsConfig, parseArgs } from "node:util";
 import { joinList } from "../../base/text/lists.ts";
 import { didYouMean } from "../../base/text/near_names.ts";
-import { DUMP_FILE, findNamedFiles, type NamedFiles } from "../../custom_labs/printed_files.ts";
 import {
   COMPARE_OPTIONS,
   type CompareOptionName,
@@ -15,6 +14,11 @@ import { resolveScenario } from "../../labs/named_scenarios.ts";
 import { type ParameterType, u32, u64 } from "../../labs/parts/parameter_types.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import { parameterOption } from "../../report/text_parts/local_commands.ts";
+import {
+  DUMP_FILE,
+  findNamedFiles,
+  type NamedFiles,
+} from "../../report/text_parts/printed_files.ts";
 import { labFolderOf, localLabId, warnOfHiddenFolder } from "../lab_folder/lab_option.ts";
 import { describeStrayArguments, type UnusedOptions } from "./stray_arguments.ts";
 import { type Invocation, UsageError } from "./usage.ts";

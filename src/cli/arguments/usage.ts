@@ -1,7 +1,7 @@
 import { Problem } from "../../base/errors.ts";
-import { OptionError } from "../../engine/files/option_error.ts";
 import type { Exam } from "../../exam/exam.ts";
 import { examOutcome } from "../../exam/verdict/decide_suite.ts";
+import { OptionError } from "../../files/compare/option_error.ts";
 import { visible } from "../../report/text_parts/visible.ts";
 import { eraseStatus } from "../output/terminal/status_line.ts";
 import type { Effort } from "../program/effort.ts";

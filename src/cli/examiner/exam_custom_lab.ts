@@ -2,14 +2,14 @@ import { LruCache } from "../../base/lru_cache.ts";
 import { mayPrintHash, withOnlyOutput } from "../../custom_labs/cases/case_output.ts";
 import { adviseOnGuessedFlags } from "../../custom_labs/cases/guessed_flags.ts";
 import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
-import { needsRecording } from "../../custom_labs/custom_lab.ts";
 import {
   checkCustomHash,
   customLabVersions,
   isQuickMatch,
-} from "../../engine/custom_labs/check_custom.ts";
-import { ignoresNothing } from "../../engine/custom_labs/lab_settings.ts";
-import { changedBetween } from "../../engine/files/compare_runs.ts";
+} from "../../custom_labs/check/check_custom.ts";
+import { changedBetween } from "../../custom_labs/check/compare_runs.ts";
+import { ignoresNothing } from "../../custom_labs/check/lab_settings.ts";
+import { needsRecording } from "../../custom_labs/custom_lab.ts";
 import type { Case } from "../../exam/exam.ts";
 import { placeField, type ShownFields } from "../../exam/executions/case_sides.ts";
 import type { CaseOutputs } from "../../exam/executions/outputs.ts";

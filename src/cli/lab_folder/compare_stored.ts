@@ -3,6 +3,7 @@ import { LIMITS } from "../../base/limits.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { plural } from "../../base/text/plural.ts";
 import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
+import { changedBetween } from "../../custom_labs/check/compare_runs.ts";
 import {
   CASES_FILE,
   digestsSha256,
@@ -13,7 +14,6 @@ import {
 } from "../../custom_labs/custom_lab.ts";
 import { compareDigests, digestText, readDigests } from "../../custom_labs/golden/digest_list.ts";
 import { readLabText } from "../../custom_labs/lab_files.ts";
-import { changedBetween } from "../../engine/files/compare_runs.ts";
 import type { DigestsCheck } from "../../exam/exam.ts";
 import type { ReadDigests } from "../../exam/executions/read_outputs.ts";
 import type { DigestList } from "../../labs/any_lab.ts";

@@ -1,9 +1,9 @@
 import { sha256Hex } from "../../base/sha256.ts";
 import { printedHashOf, withOnlyOutput } from "../../custom_labs/cases/case_output.ts";
 import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
+import { settingsForCase } from "../../custom_labs/check/check_custom.ts";
+import { changedBetween } from "../../custom_labs/check/compare_runs.ts";
 import { compareDigests } from "../../custom_labs/golden/digest_list.ts";
-import { settingsForCase } from "../../engine/custom_labs/check_custom.ts";
-import { changedBetween } from "../../engine/files/compare_runs.ts";
 import { isDigestsFailure } from "../../exam/case_facts.ts";
 import type { Case, Exam } from "../../exam/exam.ts";
 import { describeParallelVariation } from "../../exam/executions/parallel_runs.ts";

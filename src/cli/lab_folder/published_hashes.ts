@@ -1,8 +1,8 @@
 import { allOf } from "../../base/text/plural.ts";
 import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
 import { LAYOUT_FILE } from "../../custom_labs/lab_files.ts";
-import { knownScenario } from "../../diagnose/served/case_parameters.ts";
-import type { LabWithSource } from "../../diagnose/served/lab_source.ts";
+import { knownScenario } from "../../custom_labs/served/case_parameters.ts";
+import type { LabWithSource } from "../../custom_labs/served/lab_source.ts";
 import type { Recording } from "./recording.ts";
 
 /** Compares the recording of an exported lab with the published hashes of its built-in lab. */

@@ -6,7 +6,7 @@ import { describeCases } from "../../custom_labs/cases/unrecorded_cases.ts";
 import { findInputConversion, needsRecording } from "../../custom_labs/custom_lab.ts";
 import { MANIFEST } from "../../custom_labs/golden/manifest.ts";
 import { CONFIG_FILE, LabFileError } from "../../custom_labs/lab_files.ts";
-import { withSource } from "../../diagnose/served/lab_source.ts";
+import { withSource } from "../../custom_labs/served/lab_source.ts";
 import { missingFlags } from "../../exam/executions/capabilities.ts";
 import type { CaseOutputs } from "../../exam/executions/outputs.ts";
 import type { CaseVerdict } from "../../exam/verdict/decide_case.ts";

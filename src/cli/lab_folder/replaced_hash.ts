@@ -1,6 +1,6 @@
 import type { ManifestCase } from "../../custom_labs/golden/manifest.ts";
-import { knownScenario } from "../../diagnose/served/case_parameters.ts";
-import type { LabWithSource } from "../../diagnose/served/lab_source.ts";
+import { knownScenario } from "../../custom_labs/served/case_parameters.ts";
+import type { LabWithSource } from "../../custom_labs/served/lab_source.ts";
 import type { CaseChange } from "./case_change.ts";
 
 /** Keeps the hash that a change replaces, so that reports can recognise an outdated program. */

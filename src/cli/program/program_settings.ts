@@ -1,9 +1,9 @@
-import { dumpFileField } from "../../custom_labs/printed_files.ts";
 import type { Exam } from "../../exam/exam.ts";
 import type { FlagSettings } from "../../exam/executions/capabilities.ts";
 import { readFlagSettings } from "../../exam/plan/flag_settings.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { leftOutFlagOf } from "../../labs/scenario_flags.ts";
+import { dumpFileField } from "../../report/text_parts/printed_files.ts";
 import { type CommandLine, timeoutOf } from "../arguments/options.ts";
 import { UsageError } from "../arguments/usage.ts";
 import type { ExecutionSettings } from "./program.ts";

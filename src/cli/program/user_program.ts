@@ -16,13 +16,13 @@ import {
   INPUT_PLACEHOLDER,
   takesPath,
 } from "../../custom_labs/inputs/input_command.ts";
-import { chooseFileName, DUMP_FILE } from "../../custom_labs/printed_files.ts";
 import type { RunFailure } from "../../exam/exam.ts";
 import type { CaseKind } from "../../exam/executions/ending.ts";
 import { OutputCollector } from "../../exam/executions/execution_plan.ts";
 import { badOutput } from "../../exam/executions/outputs.ts";
 import { readPrintedHash } from "../../exam/executions/printed_hash.ts";
 import { requireDump } from "../../exam/executions/read_outputs.ts";
+import { chooseFileName, DUMP_FILE } from "../../report/text_parts/printed_files.ts";
 import { OracleError, UsageError } from "../arguments/usage.ts";
 import { isFolder } from "../system/files.ts";
 import { provideInput } from "./case_input.ts";

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { LIMITS } from "../../base/limits.ts";
 import type { Work } from "../../base/work.ts";
 import { EntryError, walkFolder, withEntryErrors } from "../../build/walk_folder.ts";
-import { joinFolder } from "../../engine/files/folder_dump.ts";
+import { joinFolder } from "../../files/compare/folder_dump.ts";
 import { CYCLE, readRegularFile } from "./files.ts";
 
 /**

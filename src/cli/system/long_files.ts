@@ -2,7 +2,7 @@ import { createHash, type Hash } from "node:crypto";
 import { closeSync, openSync, readSync, statSync } from "node:fs";
 import { LIMITS } from "../../base/limits.ts";
 import { isText } from "../../base/pasted/contents.ts";
-import type { LongText, TextLines } from "../../engine/files/compare_long.ts";
+import type { LongText, TextLines } from "../../files/compare/compare_long.ts";
 import { UsageError } from "../arguments/usage.ts";
 import { describeReadError, isLong } from "./files.ts";
 

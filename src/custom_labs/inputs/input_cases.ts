@@ -1,3 +1,4 @@
+import { chooseFileName, type NamedFiles } from "../../report/text_parts/printed_files.ts";
 import type { CasePlace, CustomCase } from "../cases/read_cases.ts";
 import type { Manifest } from "../golden/manifest.ts";
 import { casesOfPieces, PieceTexts } from "../json_suites/suite_pieces.ts";
@@ -11,7 +12,6 @@ import {
   type ListedFile,
   readLabText,
 } from "../lab_files.ts";
-import { chooseFileName, type NamedFiles } from "../printed_files.ts";
 import { chooseInputs, searchedPatterns } from "./choose_inputs.ts";
 import { type PairedInput, pairInputs } from "./pair_inputs.ts";
 import { SkipList } from "./skip_list.ts";

@@ -1,7 +1,7 @@
 import { fileWord, shellWord } from "../../base/text/shell_word.ts";
 import { utf8Bytes } from "../../base/utf8_bytes.ts";
+import type { NamedFiles } from "../../report/text_parts/printed_files.ts";
 import type { CaseInput } from "../cases/read_cases.ts";
-import type { NamedFiles } from "../printed_files.ts";
 import { printedCopyName } from "./input_cases.ts";
 
 /** Stands for the input's path in a command. Without it, the input goes to stdin. */

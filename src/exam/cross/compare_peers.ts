@@ -2,7 +2,7 @@ import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { findDumpViolations } from "../../diagnose/check/violations.ts";
-import type { Comparer, NamedFile } from "../../engine/files/compare.ts";
+import type { Comparer, NamedFile } from "../../files/compare/compare.ts";
 import type { LayoutFile } from "../../files/formats/kaitai/layout/read_layout.ts";
 import { readKaitaiDump } from "../../files/formats/kaitai/read_dump.ts";
 import { listedScenarios } from "../../labs/define.ts";

@@ -1,4 +1,3 @@
-import type { NamedFiles } from "../../custom_labs/printed_files.ts";
 import { findEncodingCauses } from "../../diagnose/program/encoding_causes.ts";
 import { findDumpFacts, withStalledProgress } from "../../engine/dump_facts.ts";
 import { expected } from "../../engine/expected.ts";
@@ -7,6 +6,7 @@ import type { Lab, Scenario } from "../../labs/lab.ts";
 import { findingDocument } from "../../report/diagnosis/diagnosis_messages.ts";
 import type { FindingDocument, Report } from "../../report/schema.ts";
 import { withProgramCommand } from "../../report/text_parts/dump_commands.ts";
+import type { NamedFiles } from "../../report/text_parts/printed_files.ts";
 import type { ScenarioOutcome } from "../cause/choose_cause.ts";
 import { searchHashCauses } from "../cause/exam_dump_facts.ts";
 import { rankFailures } from "../cause/rank_failures.ts";

@@ -7,7 +7,7 @@ import {
 } from "../../custom_labs/cases/case_output.ts";
 import { printedCopyName } from "../../custom_labs/inputs/input_cases.ts";
 import { withInputFile } from "../../custom_labs/inputs/input_command.ts";
-import { chooseFileName, DUMP_FILE } from "../../custom_labs/printed_files.ts";
+import { chooseFileName, DUMP_FILE } from "../../report/text_parts/printed_files.ts";
 import type { Exam } from "../exam.ts";
 import { type CaseKind, classifyRunFailure, SHELL } from "../executions/ending.ts";
 import type { PlannedExecution } from "../executions/execution_plan.ts";

@@ -1,10 +1,10 @@
 import { Problem } from "../../base/errors.ts";
-import { dumpFileField } from "../../custom_labs/printed_files.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Suite } from "../../labs/parts/suite.ts";
 import { computeVersions, ENGINE_VERSION, suiteSha256, type Versions } from "../../labs/version.ts";
 import { buildHashFields, subjectOfScenario } from "../../report/common_fields.ts";
 import { buildDumpCommands, withProgramCommand } from "../../report/text_parts/dump_commands.ts";
+import { dumpFileField } from "../../report/text_parts/printed_files.ts";
 import { summarizeCaseOutcomes } from "../cause/case_findings.ts";
 import { concludedCases } from "../cause/conclusion.ts";
 import type { Exam } from "../exam.ts";

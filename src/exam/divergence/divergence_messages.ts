@@ -22,7 +22,7 @@ import { entrySuffix } from "../../report/diagnosis/entry_messages.ts";
 import { describeShift, wrongWidthIn } from "../../report/diagnosis/shift_messages.ts";
 import { wrongStringSuffix } from "../../report/diagnosis/string_messages.ts";
 import type { QuotedRule, RunDivergence } from "../../report/divergence_schema.ts";
-import { alignmentSentences } from "../../report/files/alignment_messages.ts";
+import { alignmentSentences } from "../../report/dump/alignment_messages.ts";
 import {
   describeEventCause,
   describeFoundation,

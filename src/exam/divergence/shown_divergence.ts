@@ -1,4 +1,5 @@
 import { hexOffset } from "../../base/hex.ts";
+import { disambiguate } from "../../files/report/disambiguate.ts";
 import { describeShift, wrongWidthIn } from "../../report/diagnosis/shift_messages.ts";
 import { withRebuiltDump } from "../../report/dump/rebuilt_dump.ts";
 import {
@@ -8,7 +9,6 @@ import {
   offsetInFiles,
   valuesOf,
 } from "../../report/dump/verdict_text.ts";
-import { disambiguate } from "../../report/files/disambiguate.ts";
 import type { Report } from "../../report/schema.ts";
 import { partsThatDiffer } from "../../report/text_parts/format_value.ts";
 import { shorten, visible } from "../../report/text_parts/visible.ts";

@@ -1,7 +1,7 @@
 import { Problem } from "../../base/errors.ts";
-import { type CompareContext, Comparer } from "../../engine/files/compare.ts";
-import { buildFileSelector, type FileSelection } from "../../engine/files/file_selection.ts";
-import { OptionError } from "../../engine/files/option_error.ts";
+import { type CompareContext, Comparer } from "../../files/compare/compare.ts";
+import { buildFileSelector, type FileSelection } from "../../files/compare/file_selection.ts";
+import { OptionError } from "../../files/compare/option_error.ts";
 import { type CompareOptions, listItems } from "../../files/diff/compare_options.ts";
 import {
   DESKTOP_METADATA,

@@ -1,4 +1,4 @@
-import { describeAlikeNames } from "../../report/files/disambiguate.ts";
+import { describeAlikeNames } from "../../files/report/disambiguate.ts";
 import type { Report } from "../../report/schema.ts";
 import type { Case } from "../exam.ts";
 import { examOfReport } from "../verdict/exam_of.ts";

@@ -3,12 +3,6 @@ import { plural } from "../../base/text/plural.ts";
 import { entrySuffix } from "../diagnosis/entry_messages.ts";
 import { describeShift, hasMoved, wrongWidthIn } from "../diagnosis/shift_messages.ts";
 import { wrongStringSuffix } from "../diagnosis/string_messages.ts";
-import {
-  alignmentSentences,
-  isPrintedText,
-  MAX_REPORTED,
-  printedText,
-} from "../files/alignment_messages.ts";
 import { hasCustomLayout, inPrintedOrder } from "../files/custom_lab.ts";
 import { leadingDifference, reportedOffset } from "../files/files_summary.ts";
 import { explainFieldDifference } from "../files/number_hints.ts";
@@ -17,6 +11,12 @@ import { describePair, formatExpectedValue, formatFieldValue } from "../text_par
 import { UNPAINTED, verdictLine } from "../text_parts/labelled.ts";
 import { NOT_EXPECTED } from "../text_parts/phrases.ts";
 import { visible } from "../text_parts/visible.ts";
+import {
+  alignmentSentences,
+  isPrintedText,
+  MAX_REPORTED,
+  printedText,
+} from "./alignment_messages.ts";
 import { withRebuiltDump } from "./rebuilt_dump.ts";
 import { describeEqualBytes, GUESSED_SCENARIO, RECOGNISED_SCENARIO } from "./sentence.ts";
 

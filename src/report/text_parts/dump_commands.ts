@@ -1,14 +1,9 @@
-import {
-  chooseFileName,
-  DUMP_FILE,
-  EXPECTED_FILE,
-  type NamedFiles,
-} from "../../custom_labs/printed_files.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { dumpToFileCommand } from "../../labs/parts/dump_command.ts";
 import type { Report } from "../schema.ts";
 import { postCommand } from "./curl_command.ts";
 import { parameterOptions } from "./local_commands.ts";
+import { chooseFileName, DUMP_FILE, EXPECTED_FILE, type NamedFiles } from "./printed_files.ts";
 
 /**
  * Builds the commands that recheck a built-in lab's dump. A report also stores their arguments, so

@@ -1,4 +1,4 @@
-import { chooseFileName, DUMP_FILE, findNamedFiles } from "../../custom_labs/printed_files.ts";
+import { chooseFileName, DUMP_FILE, findNamedFiles } from "./printed_files.ts";
 import { shorten, visible, visibleCommand } from "./visible.ts";
 
 /**

@@ -1,6 +1,6 @@
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
-import { type CompareContext, Comparer } from "../../engine/files/compare.ts";
+import { type CompareContext, Comparer } from "../../files/compare/compare.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import type { FileSet } from "../model/compare/packed_files.ts";
 import type { InputFile } from "./protocol.ts";

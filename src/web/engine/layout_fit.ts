@@ -1,7 +1,7 @@
 import { LIMITS } from "../../base/limits.ts";
 import { finished } from "../../base/work.ts";
-import { decodeFiles } from "../../engine/files/decoded_files.ts";
-import { parseLayoutOption } from "../../engine/files/layout_option.ts";
+import { decodeFiles } from "../../files/compare/decoded_files.ts";
+import { parseLayoutOption } from "../../files/compare/layout_option.ts";
 import { readKaitaiDump } from "../../files/formats/kaitai/read_dump.ts";
 import type { FolderFile, InputFile, InputLayout } from "./protocol.ts";
 

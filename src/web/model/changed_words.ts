@@ -1,4 +1,4 @@
-import { commonAffixLengths } from "../../report/files/disambiguate.ts";
+import { commonAffixLengths } from "../../files/report/disambiguate.ts";
 
 /**
  * A word, a signed decimal number, or any other single character. Chinese and Japanese have no

@@ -2,7 +2,7 @@ import { hash } from "node:crypto";
 import { readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, expect, test } from "vitest";
-import { BYTE_UNKNOWN } from "../../../src/engine/custom_labs/check_custom.ts";
+import { BYTE_UNKNOWN } from "../../../src/custom_labs/check/check_custom.ts";
 import { runCli, script, temporaryFolder, write } from "../support.ts";
 import { writeLab } from "./input_lab.ts";
 

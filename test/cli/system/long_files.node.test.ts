@@ -4,9 +4,9 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { sha256Hex } from "../../../src/base/sha256.ts";
 import { longText } from "../../../src/cli/system/long_files.ts";
-import { Comparer } from "../../../src/engine/files/compare.ts";
-import { compareLong, readBlocks } from "../../../src/engine/files/compare_long.ts";
-import { absentMembers } from "../../../src/engine/files/field_selection.ts";
+import { Comparer } from "../../../src/files/compare/compare.ts";
+import { compareLong, readBlocks } from "../../../src/files/compare/compare_long.ts";
+import { absentMembers } from "../../../src/files/compare/field_selection.ts";
 import type { ByteSpan } from "../../../src/files/diff/files_findings.ts";
 import { renderText } from "../../../src/report/text.ts";
 

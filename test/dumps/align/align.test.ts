@@ -9,7 +9,7 @@ import { LABS } from "../../../src/labs/index.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import type { Lab } from "../../../src/labs/lab.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
-import { alignmentDocument } from "../../../src/report/files/alignment_messages.ts";
+import { alignmentDocument } from "../../../src/report/dump/alignment_messages.ts";
 import { withEqualRanges } from "../../../src/trees/edit_script.ts";
 import { integrationRows, sampled } from "../../support/deep.ts";
 import { rewrite, type WrittenField, writtenFields } from "../../support/rewrite.ts";

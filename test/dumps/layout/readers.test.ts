@@ -33,7 +33,7 @@ import { withType } from "../../../src/dumps/layout/layout_bugs.ts";
 import { isNumberType, isTextType } from "../../../src/dumps/layout/value.ts";
 import { sharedRows } from "../../../src/labs/parts/runbook.ts";
 import { changesBetween } from "../../../src/labs/trace/changes.ts";
-import { alignmentDocument } from "../../../src/report/files/alignment_messages.ts";
+import { alignmentDocument } from "../../../src/report/dump/alignment_messages.ts";
 import { formatFieldValue } from "../../../src/report/text_parts/format_value.ts";
 import { checkLayout } from "../../support/check_layout.ts";
 

@@ -1,9 +1,9 @@
 import { hash } from "node:crypto";
 import { expect, test } from "vitest";
 import { YieldCounter } from "../../../src/base/work.ts";
+import { checkServed } from "../../../src/custom_labs/check/check_served.ts";
 import { openCustomLab, readGoldenDump } from "../../../src/custom_labs/custom_lab.ts";
 import { MANIFEST, manifestText } from "../../../src/custom_labs/golden/manifest.ts";
-import { checkServed } from "../../../src/engine/custom_labs/check_served.ts";
 import { verifyCustomSuite } from "../../../src/exam/curl_job/custom_suite.ts";
 import { NO_SETTINGS } from "../../../src/exam/executions/capabilities.ts";
 import { playJob } from "./played_job.ts";

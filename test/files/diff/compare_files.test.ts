@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { firstDifference } from "../../../src/base/bytes.ts";
 import { compareFiles } from "../../../src/files/diff/compare_files.ts";
 import { readLayout } from "../../../src/files/formats/kaitai/layout/read_layout.ts";
-import { reportOfFiles } from "../../../src/report/files/files_report.ts";
+import { reportOfFiles } from "../../../src/files/report/files_report.ts";
 
 const LAYOUT = `
 meta: {id: t, endian: le, encoding: UTF-8}

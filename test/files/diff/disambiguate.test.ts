@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { compareFiles } from "../../../src/files/diff/compare_files.ts";
-import { reportOfFiles } from "../../../src/report/files/files_report.ts";
+import { reportOfFiles } from "../../../src/files/report/files_report.ts";
 import { renderText } from "../../../src/report/text.ts";
 import { reportOn as reportOnFiles } from "../../support/differences.ts";
 import { reportLines } from "../../support/reported.ts";

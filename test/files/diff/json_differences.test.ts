@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { NothingCompared } from "../../../src/files/diff/format_diff.ts";
-import { differenceRows } from "../../../src/report/files/difference_rows.ts";
+import { differenceRows } from "../../../src/files/report/difference_rows.ts";
 import { describeJsonDiff, jsonDiff } from "../../support/json_diff.ts";
 import { reportLines } from "../../support/reported.ts";
 

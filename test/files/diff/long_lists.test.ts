@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { LIMITS } from "../../../src/base/limits.ts";
 import { compareFiles } from "../../../src/files/diff/compare_files.ts";
 import { readLayout } from "../../../src/files/formats/kaitai/layout/read_layout.ts";
-import { reportOfFiles } from "../../../src/report/files/files_report.ts";
+import { reportOfFiles } from "../../../src/files/report/files_report.ts";
 
 const layout = readLayout(
   "t.ksy",

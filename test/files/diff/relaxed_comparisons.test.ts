@@ -1,9 +1,9 @@
 import { encode } from "cbor2";
 import { gzipSync } from "fflate";
 import { describe, expect, test } from "vitest";
-import { compareLabDumps } from "../../../src/engine/custom_labs/check_custom.ts";
+import { compareLabDumps } from "../../../src/custom_labs/check/check_custom.ts";
+import { reportOfFiles } from "../../../src/files/report/files_report.ts";
 import { offsetInFiles } from "../../../src/report/dump/verdict_text.ts";
-import { reportOfFiles } from "../../../src/report/files/files_report.ts";
 import { reportOn as binaryReportOn } from "../../support/binary.ts";
 import { reportOn } from "../../support/differences.ts";
 

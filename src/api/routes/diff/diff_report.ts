@@ -2,7 +2,7 @@ import { areEqual } from "../../../base/bytes.ts";
 import { Problem } from "../../../base/errors.ts";
 import { LIMITS } from "../../../base/limits.ts";
 import { shellWord } from "../../../base/text/shell_word.ts";
-import { compare } from "../../../engine/files/compare.ts";
+import { compare } from "../../../files/compare/compare.ts";
 import { givenValues } from "../../../files/diff/compare_options.ts";
 import type { Registry } from "../../../labs/lab_entry.ts";
 import type { Report } from "../../../report/schema.ts";

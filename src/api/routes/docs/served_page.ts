@@ -1,6 +1,6 @@
 import { previewCases } from "../../../custom_labs/custom_lab.ts";
 import { LabFileError, type ServedLab } from "../../../custom_labs/lab_files.ts";
-import { withSource } from "../../../diagnose/served/lab_source.ts";
+import { withSource } from "../../../custom_labs/served/lab_source.ts";
 import type { Registry } from "../../../labs/lab_entry.ts";
 import type { ServedPreview } from "../../../report/links/lab_previews.ts";
 import type { AppContext } from "../../http/app_env.ts";

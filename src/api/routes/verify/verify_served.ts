@@ -1,8 +1,8 @@
 import { Problem } from "../../../base/errors.ts";
+import { checkServed } from "../../../custom_labs/check/check_served.ts";
 import { readGoldenDump } from "../../../custom_labs/custom_lab.ts";
 import { LabFileError, type ServedLab } from "../../../custom_labs/lab_files.ts";
-import { recogniseServed } from "../../../diagnose/served/recognise_served.ts";
-import { checkServed } from "../../../engine/custom_labs/check_served.ts";
+import { recogniseServed } from "../../../custom_labs/served/recognise_served.ts";
 import type { Registry } from "../../../labs/lab_entry.ts";
 import { withGuess } from "../../../report/dump/guessed_report.ts";
 import type { Report } from "../../../report/schema.ts";

@@ -39,7 +39,7 @@ export async function run(call: Invocation): Promise<number> {
     "../../lab_folder/lab_context.ts"
   );
   const { bisectCustomLab } = await import("./bisect_custom_lab.ts");
-  const { customLabVersions } = await import("../../../engine/custom_labs/check_custom.ts");
+  const { customLabVersions } = await import("../../../custom_labs/check/check_custom.ts");
   const context = await readLabContext(folder, call, [
     ...PROGRAM_OPTIONS,
     "steps",

@@ -1,14 +1,14 @@
 import { plural } from "../../../base/text/plural.ts";
 import type { CustomCase } from "../../../custom_labs/cases/read_cases.ts";
+import { stateDifference } from "../../../custom_labs/check/compare_states.ts";
+import { ignoresNothing } from "../../../custom_labs/check/lab_settings.ts";
+import { maskOutputs } from "../../../custom_labs/check/secrets/masked_outputs.ts";
 import {
   areDigestsComparable,
   compareDigests,
   describeStepMismatch,
 } from "../../../custom_labs/golden/digest_list.ts";
 import { recordingProgram } from "../../../custom_labs/golden/manifest_program.ts";
-import { ignoresNothing } from "../../../engine/custom_labs/lab_settings.ts";
-import { maskOutputs } from "../../../engine/custom_labs/secrets/masked_outputs.ts";
-import { stateDifference } from "../../../engine/files/compare_states.ts";
 import { folderCommand, referenceToBisect } from "../../../exam/answer/exam_commands.ts";
 import { isDigestsFailure } from "../../../exam/case_facts.ts";
 import type { Case, Exam } from "../../../exam/exam.ts";

@@ -2,7 +2,6 @@ import { createHash } from "node:crypto";
 import { Problem, WorkLimitError } from "../../../base/errors.ts";
 import { LIMITS } from "../../../base/limits.ts";
 import { sha256Hex } from "../../../base/sha256.ts";
-import { chooseFileName, DUMP_FILE } from "../../../custom_labs/printed_files.ts";
 import type { DigestsLimits } from "../../../diagnose/digests/digests_comparator.ts";
 import type { Feed } from "../../../diagnose/digests/feed.ts";
 import { isReproducing } from "../../../diagnose/findings.ts";
@@ -19,6 +18,7 @@ import { type DigestsReport, describeDigestShift } from "../../../report/runs/di
 import { stepSummaryLines } from "../../../report/runs/trace_messages.ts";
 import type { DiagnosisDocument, Report } from "../../../report/schema.ts";
 import { withProgramCommand } from "../../../report/text_parts/dump_commands.ts";
+import { chooseFileName, DUMP_FILE } from "../../../report/text_parts/printed_files.ts";
 import { OracleError } from "../../arguments/usage.ts";
 import { formatScenarioCommand } from "../../examiner/simulated/examine_scenario.ts";
 import type { Checker } from "../../oracles/oracles.ts";

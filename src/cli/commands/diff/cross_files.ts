@@ -1,5 +1,3 @@
-import type { Comparer, NamedFile } from "../../../engine/files/compare.ts";
-import { diffCommand } from "../../../engine/files/diff_command.ts";
 import {
   baselineOfPeers,
   comparePeers,
@@ -10,6 +8,8 @@ import { crossCase } from "../../../exam/cross/cross_case.ts";
 import { groupOutputs } from "../../../exam/cross/group_outputs.ts";
 import { caseLines } from "../../../exam/text/case_lines.ts";
 import { buildExam } from "../../../exam/verdict/exam_of.ts";
+import type { Comparer, NamedFile } from "../../../files/compare/compare.ts";
+import { diffCommand } from "../../../files/compare/diff_command.ts";
 import type { CompareOptions } from "../../../files/diff/compare_options.ts";
 import type { Report } from "../../../report/schema.ts";
 import type { CommandLine } from "../../arguments/options.ts";

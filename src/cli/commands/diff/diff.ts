@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { Comparer, type NamedFile } from "../../../engine/files/compare.ts";
+import { Comparer, type NamedFile } from "../../../files/compare/compare.ts";
 import { COMPARE_OPTIONS } from "../../../files/diff/compare_options.ts";
 import { REGISTRY } from "../../../labs/registry.ts";
 import type { Report } from "../../../report/schema.ts";

@@ -1,6 +1,5 @@
 import { join } from "node:path";
 import { Problem } from "../../../base/errors.ts";
-import type { CompareContext, Comparer } from "../../../engine/files/compare.ts";
 import type { Case } from "../../../exam/exam.ts";
 import { pairFolders, planFolders } from "../../../exam/folders/compare_folders.ts";
 import {
@@ -11,8 +10,9 @@ import {
 } from "../../../exam/folders/folder_messages.ts";
 import { judgeFolders } from "../../../exam/folders/folder_verdict.ts";
 import { buildExam, TWO_FOLDERS } from "../../../exam/verdict/exam_of.ts";
+import type { CompareContext, Comparer } from "../../../files/compare/compare.ts";
 import type { CompareOptions } from "../../../files/diff/compare_options.ts";
-import { labOfFiles } from "../../../report/files/files_report.ts";
+import { labOfFiles } from "../../../files/report/files_report.ts";
 import type { Report } from "../../../report/schema.ts";
 import { renderText } from "../../../report/text.ts";
 import { type Paint, verdictLine } from "../../../report/text_parts/labelled.ts";

@@ -4,7 +4,7 @@ import { splitAs } from "../../../base/pasted/encodings.ts";
 import { matchesFraction } from "../../../base/pasted/notation.ts";
 import { detectNotation, readPasted } from "../../../base/pasted/read_pasted.ts";
 import { utf8Bytes } from "../../../base/utf8_bytes.ts";
-import { isDecoding, type NamedFile } from "../../../engine/files/decoded_files.ts";
+import { isDecoding, type NamedFile } from "../../../files/compare/decoded_files.ts";
 import { shorten } from "../../../report/text_parts/visible.ts";
 import { UsageError } from "../../arguments/usage.ts";
 

@@ -1,5 +1,5 @@
+import { describeIgnoredFields } from "../../../custom_labs/check/check_custom.ts";
 import { digestText } from "../../../custom_labs/golden/digest_list.ts";
-import { describeIgnoredFields } from "../../../engine/custom_labs/check_custom.ts";
 import { simulatedLab } from "../../../engine/local_checker.ts";
 import { formatSuiteTable, type SuiteRow } from "../../../exam/plan/suite_table.ts";
 import { type AnyLab, ONLY_HASHES } from "../../../labs/any_lab.ts";

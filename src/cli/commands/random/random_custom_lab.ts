@@ -1,10 +1,10 @@
 import { basename, resolve } from "node:path";
 import { LIMITS } from "../../../base/limits.ts";
 import { recordingProgram } from "../../../custom_labs/golden/manifest_program.ts";
-import { findNamedFiles } from "../../../custom_labs/printed_files.ts";
 import type { Exam } from "../../../exam/exam.ts";
 import { renderRandomText } from "../../../exam/text/random_text.ts";
 import { Draws } from "../../../labs/kernel/draws.ts";
+import { findNamedFiles } from "../../../report/text_parts/printed_files.ts";
 import {
   type CommandLine,
   integerOption,

@@ -2,14 +2,14 @@ import { joinList } from "../../../base/text/lists.ts";
 import { shellWord } from "../../../base/text/shell_word.ts";
 import { printedHashOf } from "../../../custom_labs/cases/case_output.ts";
 import type { CustomCase } from "../../../custom_labs/cases/read_cases.ts";
-import { hasGoldenDigests } from "../../../custom_labs/custom_lab.ts";
 import {
   checkCustomOutput,
   customLabVersions,
   isQuickMatch,
   notesOnUnknownByte,
-} from "../../../engine/custom_labs/check_custom.ts";
-import { ignoresNothing } from "../../../engine/custom_labs/lab_settings.ts";
+} from "../../../custom_labs/check/check_custom.ts";
+import { ignoresNothing } from "../../../custom_labs/check/lab_settings.ts";
+import { hasGoldenDigests } from "../../../custom_labs/custom_lab.ts";
 import { differenceIn, fitsOnlySecond } from "../../../exam/cross/compare_peers.ts";
 import { firstDifferentStep } from "../../../exam/cross/decide_cross.ts";
 import { placeField } from "../../../exam/executions/case_sides.ts";

@@ -1,5 +1,4 @@
 import type { CustomCase } from "../../../custom_labs/cases/read_cases.ts";
-import { chooseFileName } from "../../../custom_labs/printed_files.ts";
 import type { Baseline, DecidedPeer, PeerOutputs } from "../../../exam/cross/decide_cross.ts";
 import type { PairDifference } from "../../../exam/cross/group_outputs.ts";
 import type { Case, Exam, GroupDifference, WrongPort } from "../../../exam/exam.ts";
@@ -11,6 +10,7 @@ import type { CaseVerdict } from "../../../exam/verdict/decide_case.ts";
 import type { SuiteTally, SuiteVerdict } from "../../../exam/verdict/decide_suite.ts";
 import type { AbsentCases } from "../../../exam/verdict/exam_of.ts";
 import type { Versions } from "../../../labs/version.ts";
+import { chooseFileName } from "../../../report/text_parts/printed_files.ts";
 import type { Collected } from "../../program/collect_scenario.ts";
 import type { DifferingRuns } from "../../program/differing_runs.ts";
 import type { ProgramSettings } from "../../program/program_settings.ts";

@@ -1,9 +1,9 @@
 import { open } from "node:fs/promises";
 import { LIMITS } from "../../../base/limits.ts";
 import type { CustomCase } from "../../../custom_labs/cases/read_cases.ts";
-import { firstDifferentLine } from "../../../engine/files/first_different_line.ts";
 import type { LogDifference } from "../../../exam/exam.ts";
 import { answersAsWithoutFlag } from "../../../exam/executions/unsupported_flags.ts";
+import { firstDifferentLine } from "../../../files/compare/first_different_line.ts";
 import { UsageError } from "../../arguments/usage.ts";
 import { RunFolder } from "../../program/run_folder.ts";
 import type { UserProgram } from "../../program/user_program.ts";

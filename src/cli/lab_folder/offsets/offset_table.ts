@@ -39,9 +39,9 @@ import {
   OFFSET_TABLE,
   readLabText,
 } from "../../../custom_labs/lab_files.ts";
-import { knownScenario } from "../../../diagnose/served/case_parameters.ts";
-import { isDecoding } from "../../../engine/files/decoded_files.ts";
+import { knownScenario } from "../../../custom_labs/served/case_parameters.ts";
 import { simulatedLab } from "../../../engine/local_checker.ts";
+import { isDecoding } from "../../../files/compare/decoded_files.ts";
 import type { Scenario } from "../../../labs/lab.ts";
 import { findLabByMagic } from "../../../labs/lab_entry.ts";
 import { isBeyondCourse } from "../../../labs/parts/course.ts";

@@ -1,7 +1,7 @@
 import { LIMITS } from "../../../base/limits.ts";
 import { InputText } from "../../../base/text/input_text.ts";
 import { joinList } from "../../../base/text/lists.ts";
-import { describeEmptyFolder } from "../../../engine/files/folder_dump.ts";
+import { describeEmptyFolder } from "../../../files/compare/folder_dump.ts";
 import { DESKTOP_METADATA, pairNames } from "../../../files/diff/paired_names.ts";
 import type { FolderFile, InputFile, InputFolder, InputLayout } from "../../engine/protocol.ts";
 import { readInputFile } from "../../engine/read_file.ts";

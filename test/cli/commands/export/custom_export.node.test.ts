@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { openLabFolder, serveLabFolders } from "../../../../src/cli/lab_folder/open_folder.ts";
 import { recordingRows } from "../../../../src/cli/lab_folder/recording_rows.ts";
 import { startOracle } from "../../../../src/cli/oracles/local_oracle.ts";
-import { withSource } from "../../../../src/diagnose/served/lab_source.ts";
+import { withSource } from "../../../../src/custom_labs/served/lab_source.ts";
 import { REGISTRY } from "../../../../src/labs/registry.ts";
 import { published, ROOT, run, runCli, script, temporaryFolder, write } from "../../support.ts";
 

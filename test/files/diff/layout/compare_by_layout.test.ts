@@ -11,8 +11,8 @@ import {
   readLayoutInSlices,
 } from "../../../../src/files/formats/kaitai/layout/read_layout.ts";
 import { ParsedDump } from "../../../../src/files/formats/kaitai/walk/parsed_dump.ts";
+import { reportOfFiles } from "../../../../src/files/report/files_report.ts";
 import { filesSentence } from "../../../../src/report/dump/verdict_text.ts";
-import { reportOfFiles } from "../../../../src/report/files/files_report.ts";
 import { Selection } from "../../../../src/trees/selection.ts";
 import { fromHex } from "../../../support/hex.ts";
 

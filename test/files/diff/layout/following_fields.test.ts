@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { compareFiles } from "../../../../src/files/diff/compare_files.ts";
 import { readLayout } from "../../../../src/files/formats/kaitai/layout/read_layout.ts";
+import { reportOfFiles } from "../../../../src/files/report/files_report.ts";
 import { renderVerdict } from "../../../../src/report/dump/verdict_text.ts";
-import { reportOfFiles } from "../../../../src/report/files/files_report.ts";
 import { fromHex } from "../../../support/hex.ts";
 
 async function reported(fields, expected, actual) {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { compareFiles } from "../../../../src/files/diff/compare_files.ts";
 import { readLayout } from "../../../../src/files/formats/kaitai/layout/read_layout.ts";
-import { reportOfFiles } from "../../../../src/report/files/files_report.ts";
+import { reportOfFiles } from "../../../../src/files/report/files_report.ts";
 import { renderText } from "../../../../src/report/text.ts";
 
 const HINT = "Count the neighbours on the old board.";

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { hex } from "../../../../src/base/hex.ts";
 import { textSha256 } from "../../../../src/base/sha256.ts";
-import { compareInMemory } from "../../../../src/engine/files/compare_bytes.ts";
+import { compareInMemory } from "../../../../src/files/compare/compare_bytes.ts";
 import { renderText } from "../../../../src/report/text.ts";
 
 const utf8 = (text: string) => new TextEncoder().encode(text);

@@ -3,7 +3,7 @@ import protobuf from "protobufjs";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../../src/base/limits.ts";
 import { runInSlices } from "../../../../src/base/run_context.ts";
-import { parseProtoOption } from "../../../../src/engine/files/proto_option.ts";
+import { parseProtoOption } from "../../../../src/files/compare/proto_option.ts";
 import {
   differencesOf,
   expectEveryByteToCount,

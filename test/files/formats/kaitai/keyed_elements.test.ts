@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { compareFiles } from "../../../../src/files/diff/compare_files.ts";
 import { readLayout } from "../../../../src/files/formats/kaitai/layout/read_layout.ts";
-import { describeLayoutDifference } from "../../../../src/report/files/cause_messages.ts";
+import { describeLayoutDifference } from "../../../../src/files/report/cause_messages.ts";
 
 const LAYOUT = `
 meta: {id: t, endian: le, encoding: UTF-8}
