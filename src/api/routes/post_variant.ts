@@ -10,8 +10,8 @@ const EXPECTED =
   'scenario parameters as strings, integers or lists of integers (quote values above 2^53 - 1), such as {"seed": "42", …}';
 
 const CONTENT = {
-  [FORM_TYPE]: { schema: "ScenarioSubmission", is: "a form" },
   [JSON_TYPE]: { schema: "ScenarioSubmission", is: "an object of parameters" },
+  [FORM_TYPE]: { schema: "ScenarioSubmission", is: "a form" },
 } as const;
 
 /**

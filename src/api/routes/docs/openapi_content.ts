@@ -73,12 +73,9 @@ export function requestContents(
   const isJsonRespelled = BYTES_TYPE in content && hasLabParameter;
   const spell = (type: string) =>
     isJsonRespelled && type === JSON_TYPE ? `${type}; charset=utf-8` : type;
-  // Rank text after bytes, because the generated Rust client sends a string body as JSON. Rank
-  // URL-encoded forms after JSON, which released clients send.
+  // Rank text after bytes, because the generated Rust client sends a string body as JSON.
   const rank = (type: string) =>
-    type === BYTES_TYPE || (type !== FORM_TYPE && "schema" in (content[type] as MediaContent))
-      ? 0
-      : 1;
+    type === BYTES_TYPE || "schema" in (content[type] as MediaContent) ? 0 : 1;
   const types = Object.keys(content).toSorted((a, b) => rank(a) - rank(b));
   return Object.fromEntries(types.map((type) => [spell(type), described[type]]));
 }
