@@ -6,6 +6,7 @@ import { join, resolve } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { describeStaleness, findChangedHashes } from "../scripts/generate/lab_state.ts";
 import { dataSteps } from "../scripts/generate/steps.ts";
+import { findNewBugs, findUndetectedBugs } from "../scripts/generate/undetected_bugs.ts";
 import { withNewHash } from "../scripts/suites/published_hashes.ts";
 import { kv } from "../src/labs/kv/index.ts";
 import { integrationRows } from "./support/deep.ts";
@@ -41,6 +42,19 @@ integrationRows(1, [
 test("a lab's data becomes stale when its known bugs change", async () => {
   expect(await describeStaleness(kv)).toBeNull();
   expect(await describeStaleness({ ...kv, bugs: kv.bugs.slice(1) })).not.toBeNull();
+});
+
+test("a known bug is new if suites.json doesn't list it and it claims to be observable", () => {
+  const added = { ...kv.bugs[0], id: "added", is_observable: true };
+  const hidden = { ...added, id: "hidden", is_observable: false };
+  expect(findNewBugs({ ...kv, bugs: [...kv.bugs, added, hidden] })).toEqual([added]);
+});
+
+test("a known bug is undetected only if it changes no dump, even in `auto`", async () => {
+  const ids = ["big-endian", "heal-forgotten", "replay-keeps-state"];
+  const bugs = kv.bugs.filter(({ id }) => ids.includes(id));
+  expect(bugs).toHaveLength(ids.length);
+  expect(await findUndetectedBugs(kv, bugs)).toEqual(["replay-keeps-state"]);
 });
 
 test("`auto` is regenerated and all mutations are reclassified only if a lab's hashes changed", () => {

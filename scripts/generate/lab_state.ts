@@ -32,7 +32,7 @@ export async function findChangedHashes(lab: Lab): Promise<SuiteScenario[]> {
   return changed;
 }
 
-async function autoScenarios({ id }: Lab): Promise<SuiteScenario[]> {
+export async function autoScenarios({ id }: Lab): Promise<SuiteScenario[]> {
   return listAutoLines((await AUTO_SUITES[id]?.())?.auto).map(readAutoLine);
 }
 

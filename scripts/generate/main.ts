@@ -20,6 +20,7 @@ import { REGISTRY } from "../../src/labs/registry.ts";
 import { ACCEPT, describeRefusal, describeRemainingWork } from "./fork_messages.ts";
 import { describeStaleness, findChangedHashes } from "./lab_state.ts";
 import { DOCS_STEP, dataSteps, goldenStep, LOGS_STEP, type StaleLab, type Step } from "./steps.ts";
+import { describeUndetectedBug, findNewBugs, findUndetectedBugs } from "./undetected_bugs.ts";
 import { markFinished, markUnfinished, readUnfinished } from "./unfinished.ts";
 
 const USAGE = `usage: npm run generate -- [${REGISTRY.map(({ id }) => id).join("|")}] [--${ACCEPT}] [--force]`;
@@ -72,6 +73,13 @@ async function requireBugMarkers(): Promise<void> {
   }
 }
 
+async function warnOfUndetectedBugs(): Promise<void> {
+  for (const lab of await loadLabs(labs)) {
+    for (const bug of await findUndetectedBugs(lab, findNewBugs(lab)))
+      console.warn(describeUndetectedBug(lab.id, bug));
+  }
+}
+
 /** Returns the lab if its data must be regenerated, otherwise null. */
 async function examine({ id, load }: LabEntry, hasNewHashes: boolean): Promise<StaleLab | null> {
   if (hasNewHashes) return { id, hasNewHashes };
@@ -117,6 +125,7 @@ const { labs, accepts, isForced } = readArguments();
 progress("comparing the released hashes ...");
 await buildMutants();
 await requireBugMarkers();
+await warnOfUndetectedBugs();
 const changed = await findChangedLabs();
 const isAccepted = (lab: string) => accepts && labs.some(({ id }) => id === lab);
 if (![...changed.keys()].every(isAccepted)) {
