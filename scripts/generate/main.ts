@@ -74,7 +74,8 @@ async function requireBugMarkers(): Promise<void> {
 }
 
 async function warnOfUndetectedBugs(): Promise<void> {
-  for (const lab of await loadLabs(labs)) {
+  for (const { load } of labs) {
+    const lab = await load();
     for (const bug of await findUndetectedBugs(lab, findNewBugs(lab)))
       console.warn(describeUndetectedBug(lab.id, bug));
   }
