@@ -42,7 +42,6 @@ jobs:
           suite: published
           programs: ${{ env.PORTS }}
           names: rust,go,cpp
-          without: digests # The course publishes no digests; Assay's follow its own specification.
       - name: The ports agree with each other
         # Run even after a wrong hash, but not after a failed build, which skips the step above.
         if: ${{ !cancelled() && steps.published.outcome != 'skipped' }}
