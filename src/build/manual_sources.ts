@@ -47,7 +47,7 @@ export function attachments(): ReadonlyMap<string, string> {
   const examples = filesMatching(
     "action.yml",
     "conformance/examples/{*.*,Dockerfile}",
-    "conformance/examples/clients/**/*.{go,rs,cpp}",
+    "conformance/examples/**/*.{go,rs,cpp}",
   ).filter(isLinked);
   return new Map([
     ...images.map((file) => [file, manualPageOf(`images/${basename(file)}`)] as const),

@@ -75,6 +75,7 @@ test("every link in the served Markdown works", async () => {
     });
   }
   expect(urls).toContain(`${ORACLE}/docs/examples/action.yml.txt`);
+  expect(urls).toContain(`${ORACLE}/docs/examples/adapter.go.txt`);
   expect(await findDeadLinks(urls)).toEqual([]);
 });
 
