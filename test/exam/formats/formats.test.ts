@@ -5,7 +5,6 @@ import { REPORT_FORMATS } from "../../../src/exam/formats/formats.ts";
 import { renderExamText } from "../../../src/exam/text/exam_text.ts";
 import { countBadCases } from "../../../src/exam/verdict/exam_status.ts";
 import { diagnosisBlocks } from "../../../src/report/blocks.ts";
-import { parseFragment } from "../../../src/report/links/page_url.ts";
 import { summarizeReport } from "../../../src/report/report_summary.ts";
 import { renderBlocks } from "../../../src/report/text_parts/block.ts";
 import { visible } from "../../../src/report/text_parts/visible.ts";
@@ -672,19 +671,4 @@ describe("the TAP format", () => {
       points: [{ isOk: false, name: "exam" }],
     });
   });
-});
-
-test("an exam's text links its first failure to a locally running web UI", () => {
-  const report = { ...mismatch, reproduce: { ...mismatch.reproduce, page: null } };
-  const exam = examOf([caseOf("zab/A", "failed", { report })]);
-  const [, fragment = ""] = /^page +http:\/\/127\.0\.0\.1:8787\/(#\S+)$/m.exec(
-    renderExamText(exam, {}, "http://127.0.0.1:8787"),
-  ) ?? [""];
-  expect(parseFragment(fragment)).toMatchObject({
-    tab: "verify",
-    subject: { lab: "zab" },
-    sha256: report.actual.sha256,
-    parseErrors: [],
-  });
-  expect(renderExamText(exam)).not.toMatch(/^page/m);
 });

@@ -142,5 +142,5 @@ function renderRandomText(exam: Exam, paint: Paint, isDetailed = false): string 
     (failure) => `  ${failure.name}  ${formatCaseCommand({ ...failure, dump_file })}`,
   );
   const commands = isDetailed ? ["reproduce", ...lines] : [];
-  return renderExamText({ ...exam, cases: bad }, { paint, isDetailed }, null, commands);
+  return renderExamText({ ...exam, cases: bad }, { paint, isDetailed }, commands);
 }

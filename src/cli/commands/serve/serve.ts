@@ -4,7 +4,6 @@ import { EXIT, type Invocation, notice, UsageError } from "../../arguments/usage
 import { labFolderOf } from "../../lab_folder/lab_option.ts";
 import { serveLabFolders } from "../../lab_folder/open_folder.ts";
 import { superviseOracle } from "../../oracles/supervise.ts";
-import { registerWebUi } from "../../output/local_web_ui.ts";
 import { isShared, parseHost } from "./host_option.ts";
 
 export async function run(call: Invocation): Promise<number> {
@@ -24,7 +23,6 @@ export async function run(call: Invocation): Promise<number> {
     warn: printWarning,
   });
   const shutdown = takeOverSigterm();
-  registerWebUi(oracle.url);
   if (host !== undefined && isShared(host)) {
     notice(`listening on ${host}, so other machines can connect; there is no login`);
   }

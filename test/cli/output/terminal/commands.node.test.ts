@@ -27,7 +27,6 @@ const repeatedIn = ({ stdout }) => stdout.split("------------\n")[1] ?? "";
 const phasesIn = ({ stderr }) => [...new Set(stderr.match(/(?<=\r\[\d+ s\] )[a-z ]+/g))];
 
 describe("nothing is laid out", () => {
-  // A mismatch would get a `page` link on a terminal, whenever an oracle runs on this machine.
   const CRASH = ["exam", "--lab=kv", "--scenario=A", `--program=${panics}`];
 
   test.each([
