@@ -434,16 +434,13 @@ describe("--endpoint", () => {
     },
   );
 
-  test("explains a wrong program although the oracle is down", { tags: "deep" }, async () => {
+  test("explain has no verdict if the oracle is down", { tags: "deep" }, async () => {
     const { url } = await serve(answer(503, "down"));
     const line = words(`explain --lab zab --endpoint ${url} --program`);
-    const { code, stderr } = await runCli([...line, mutantProgram("zab counter-from-zero")], {
+    const { code, stdout } = await runCli([...line, mutantProgram("zab counter-from-zero")], {
       effort: BRIEF,
     });
-    expect([code, stderr]).toEqual([
-      1,
-      expect.stringContaining("continuing with the built-in engine"),
-    ]);
+    expect([code, stdout]).toEqual([2, expect.stringContaining("returned HTTP 503")]);
   });
 
   test("reports an error for every case if the oracle fails", async () => {

@@ -1,5 +1,4 @@
 import { LIMITS } from "../../../base/limits.ts";
-import { LocalChecker } from "../../../engine/local_checker.ts";
 import type { Case, Compared, Exam } from "../../../exam/exam.ts";
 import { lacks } from "../../../exam/executions/capabilities.ts";
 import { describeChoice, loadAutoSuite } from "../../../exam/plan/auto_suite.ts";
@@ -21,8 +20,6 @@ import { plannerOf, withEveryOutput } from "../../examiner/planned_runs.ts";
 import { batchedExaminer } from "../../examiner/simulated/batched_examiner.ts";
 import type { Results } from "../../examiner/simulated/exam_cause.ts";
 import { type ExamConfig, examinerOf } from "../../examiner/simulated/examine_scenario.ts";
-import { stateOracleOf } from "../../oracles/oracles.ts";
-import { DigestChecker } from "../../program/digest_checker.ts";
 import type { ExplainInput } from "./explain_input.ts";
 
 /** Runs the exam of `assay explain`: the `auto` suite, then more scenarios if it passes. */
@@ -41,27 +38,6 @@ export interface ExaminedProgram extends Pick<Exam, "auto">, Pick<Compared, "lar
   readonly randomCount: number;
 }
 
-/**
- * Examines the program. If a remote oracle fails, the built-in engine takes over, but it may only
- * fail the program: a pass would claim a verdict that the oracle never gave.
- */
-export async function findFailures(input: ExplainInput): Promise<ExaminedProgram> {
-  const examined = await examineProgram(input);
-  const unchecked = examined.results.find(({ result }) => isUnchecked(result));
-  if (unchecked === undefined) return examined;
-  input.log(
-    "fallback",
-    `continuing with the built-in engine: ${unchecked.result.trouble?.message}`,
-  );
-  const examConfig = {
-    ...input.examConfig,
-    checker: new LocalChecker(input.invocation.assay),
-    digestChecker: new DigestChecker(input.examConfig, stateOracleOf(undefined)),
-  };
-  const local = await examineProgram({ ...input, examConfig, batchOracle: null });
-  return local.results.some(({ result }) => result.outcome === "failed") ? local : examined;
-}
-
 /** Whether to keep searching. A timeout in the large run says nothing about the program's rules. */
 export function hasNoFinding(results: Results): boolean {
   return results.every((run) => run.result.outcome === "passed" || isSlowLargeRun(run));
@@ -75,7 +51,7 @@ function isUnchecked(result: Case | null): boolean {
   return result?.trouble?.kind === "oracle";
 }
 
-async function examineProgram(input: ExplainInput): Promise<ExaminedProgram> {
+export async function findFailures(input: ExplainInput): Promise<ExaminedProgram> {
   const { lab, examConfig, batchOracle, userScenario, interruption, log } = input;
   const auto = await loadAutoSuite(lab);
   const suite: readonly SuiteCase[] =

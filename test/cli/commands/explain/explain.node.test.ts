@@ -248,9 +248,7 @@ describe("assay explain", () => {
   });
 
   describe("with an --endpoint whose responses are unreadable", () => {
-    const paths = new Set<string>();
     const server = createServer((request, response) => {
-      paths.add(new URL(request.url, "http://oracle").pathname);
       request.resume().on("end", () => response.end('{"schema_version":1}'));
     });
     beforeAll(() => new Promise<void>((done) => server.listen(0, "127.0.0.1", done)));
@@ -263,14 +261,7 @@ describe("assay explain", () => {
       return explaining(mutant(bug), "--endpoint", `http://127.0.0.1:${port}/`);
     };
 
-    test("finds the cause locally", async () => {
-      const { code, stdout } = await ask("commit-late");
-      expect(code).toBe(1);
-      expect(stdout).toMatch(/^cause .*\(commit-late\)$/m);
-      expect(paths).not.toContain("/v1/labs/kv/explain");
-    });
-
-    test("doesn't pass a correct program", { tags: "deep" }, async () => {
+    test("doesn't pass a correct program", async () => {
       const { code, stdout } = await ask("none");
       expect(code).toBe(2);
       expect(stdout).toMatch(/^TROUBLE /);
