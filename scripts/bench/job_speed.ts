@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { basename, dirname } from "node:path";
-import { selectCases } from "../../src/cli/examiner/cases.ts";
+import { suiteCases } from "../../src/cli/examiner/cases.ts";
 import { findLab } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { runJob } from "../exam/curl_job.ts";
@@ -82,7 +82,7 @@ async function failingJob({ plant, lab }: ReturnType<typeof findPlanted>) {
 
 /** Runs the job repeatedly against new isolates, so the first round measures a cold start. */
 async function measureRounds({ name, lab, program, suite, kind, passes }: Job): Promise<Round[]> {
-  const flags = selectCases(lab, SUITE).map(({ scenario }) => scenario.flags);
+  const flags = suiteCases(lab, SUITE).map(({ scenario }) => scenario.flags);
   const loop =
     'for flags; do for out in "" --dump --digests; do "$0" $flags $out >/dev/null; done; done';
   const command = asKind(lab, `./${basename(program)}`, kind);

@@ -2,7 +2,7 @@ import { execFile } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { selectCases } from "../../src/cli/examiner/cases.ts";
+import { suiteCases } from "../../src/cli/examiner/cases.ts";
 import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
@@ -74,7 +74,7 @@ export async function checkJob(
   const { code, log } = await runJob(origin, lab, dirname(program), `./${lab.program}`, suite);
   const passed = Number(/^(\d+) passed, 0 failed/m.exec(log)?.[1]);
   return tally.check(
-    code === 0 && passed === selectCases(lab, suite).length,
+    code === 0 && passed === suiteCases(lab, suite).length,
     `the curl job with ${program} exited with ${code}:\n${log}`,
   );
 }

@@ -216,17 +216,9 @@ export function suiteCases(lab: Lab, suite: string): SuiteCase[] {
 }
 
 /** Which cases to examine: those that match `--scenario` and no `--skip`. */
-export interface ScenarioSelection {
+interface ScenarioSelection {
   readonly scenario?: string | undefined;
   readonly skip?: readonly string[];
-}
-
-export function selectCases(
-  lab: Lab,
-  suite: string,
-  selection: ScenarioSelection = {},
-): SuiteCase[] {
-  return selectCasesByPattern(suiteCases(lab, suite), selection);
 }
 
 /**

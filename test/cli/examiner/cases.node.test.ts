@@ -5,7 +5,6 @@ import {
   defaultSuite,
   parseSuite,
   randomCases,
-  selectCases,
   selectCasesByPattern,
   suiteCases,
 } from "../../../src/cli/examiner/cases.ts";
@@ -215,7 +214,7 @@ describe("a suite in a file", () => {
 
 describe("the cases of an exam", () => {
   const names = (glob?: string) =>
-    selectCases(zab, "published", { scenario: glob }).map(({ name }) => name);
+    selectCasesByPattern(suiteCases(zab, "published"), { scenario: glob }).map(({ name }) => name);
 
   test.each([
     [undefined, ["zab/A", "zab/B", "zab/C", "zab/D", "zab/E", "zab/F"]],
@@ -235,7 +234,9 @@ describe("the cases of an exam", () => {
   });
 
   const left = (scenario: string | undefined, ...skip: string[]) =>
-    selectCases(zab, "published", { scenario, skip }).map(({ name }) => name.slice(4));
+    selectCasesByPattern(suiteCases(zab, "published"), { scenario, skip }).map(({ name }) =>
+      name.slice(4),
+    );
 
   test("--skip leaves out some of the selected cases", () => {
     expect(left(undefined, "A", "zab/C")).toEqual(["B", "D", "E", "F"]);

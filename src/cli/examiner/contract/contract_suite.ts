@@ -8,7 +8,6 @@ import { instantiateScenario } from "../../../labs/define.ts";
 import type { Lab, Scenario } from "../../../labs/lab.ts";
 import { leftOutFlagOf } from "../../../labs/scenario_flags.ts";
 import { collectScenario } from "../../program/collect_scenario.ts";
-import type { DifferingRuns } from "../../program/differing_runs.ts";
 import type { TimedProgram } from "../../program/program.ts";
 import { findUninitialisedMemoryIn } from "../../program/uninitialised_memory.ts";
 import { inParallel } from "../../system/in_parallel.ts";
@@ -23,7 +22,6 @@ export interface BadScenario {
   readonly scenario: Scenario;
   /** Replaces the check with the same id. */
   readonly check: Omit<ContractCheck, "promise">;
-  readonly uninitialised: DifferingRuns | null;
 }
 
 export function contractScenarios(lab: Lab): Scenario[] {
@@ -58,17 +56,9 @@ export async function findBadScenario(
   if (scenario === undefined || verdict === undefined || interruption?.isOver) return null;
   const uninitialised = await findUninitialisedMemoryIn(timed, scenario);
   if (uninitialised === null)
-    return {
-      scenario,
-      uninitialised,
-      check: checkOf(verdict, `${timed.program} ${scenario.flags}`),
-    };
+    return { scenario, check: checkOf(verdict, `${timed.program} ${scenario.flags}`) };
   const { message, command } = uninitialised;
-  return {
-    scenario,
-    uninitialised,
-    check: { id: "deterministic", outcome: "broken", message, command },
-  };
+  return { scenario, check: { id: "deterministic", outcome: "broken", message, command } };
 }
 
 function isFault({ outcome, trouble, shownBy }: CaseVerdict, outputs?: CaseOutputs): boolean {
