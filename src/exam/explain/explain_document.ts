@@ -224,12 +224,13 @@ function questionDocument({
   kind,
   scenarios,
   why,
+  isOnlyProof,
 }: RunRequest): NonNullable<ExplainResponse["next"]> {
   return {
     ask: kind,
     scenarios: scenarios.map(requestedScenario),
-    why: describeReason(why),
-    ...(why.kind === "foretell" && { is_only_proof: true }),
+    why,
+    ...(isOnlyProof && { is_only_proof: true }),
   };
 }
 
@@ -240,19 +241,6 @@ function requestedScenario(scenario: Scenario) {
     query: Object.fromEntries(scenario.query),
     command: scenario.command,
   };
-}
-
-function describeReason(why: RunRequest["why"]): string {
-  switch (why.kind) {
-    case "suite":
-      return `all scenarios in the ${why.id} suite`;
-    case "first-wrong-step":
-      return "failing scenarios with --digests, to find where they first go wrong";
-    case "foretell":
-      return "new scenarios, to prove the cause by predicting their output";
-    case "decide":
-      return `scenarios that tell the ${why.of} possible causes apart`;
-  }
 }
 
 function pageOf(origin: string, { scenario, step }: FirstWrongStep): string {

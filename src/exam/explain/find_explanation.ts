@@ -40,25 +40,17 @@ import { mutationsOf } from "../../labs/mutations/index.ts";
 import type { CourseMarks } from "../../labs/parts/course.ts";
 import { type StepSummary, summariseStep } from "../../labs/trace/step_summary.ts";
 
-export type RunRequest =
-  /** Get the hashes of the dump and of the digests in these scenarios. */
-  | { readonly kind: "hashes"; readonly scenarios: readonly Scenario[]; readonly why: RunReason }
-  /** Get all digests in these scenarios. */
-  | {
-      readonly kind: "listings";
-      readonly scenarios: readonly Scenario[];
-      readonly why: RunReason;
-    };
+export interface RunRequest {
+  /** Whether to get the hashes of the dump and of the digests, or all digests. */
+  readonly kind: "hashes" | "listings";
+  readonly scenarios: readonly Scenario[];
+  /** Describes the scenarios and their purpose, as the object of a sentence. */
+  readonly why: string;
+  /** Whether the cause is known, and only has to predict the program's hashes. */
+  readonly isOnlyProof?: true;
+}
 
-export type RunReason =
-  /** Some scenarios of the suites haven't been run. */
-  | { readonly kind: "suite"; readonly id: string }
-  /** The first wrong step in these scenarios is unknown. */
-  | { readonly kind: "first-wrong-step" }
-  /** The explanation must predict the program's hashes in new scenarios. */
-  | { readonly kind: "foretell" }
-  /** The scenario splits `of` explanations into `parts` groups. */
-  | { readonly kind: "decide"; readonly of: number; readonly parts: number };
+const FOR_FIRST_WRONG_STEP = "failing scenarios with --digests, to find where they first go wrong";
 
 /** Where a program first goes wrong, in the smallest wrong scenario. */
 export interface FirstWrongStep {
@@ -245,7 +237,7 @@ export function requestMissingScenarios(
   return {
     kind: "hashes",
     scenarios: scenarios.map((listed) => instantiateScenario(lab, listed)),
-    why: { kind: "suite", id: all.id },
+    why: `all scenarios in the ${all.id} suite`,
   };
 }
 
@@ -265,7 +257,7 @@ function requestMissingDigests(wrong: readonly CheckedRunOutput[]): RunRequest |
       return lines <= LIMITS.kept_lines;
     });
   if (scenarios.length === 0) return null;
-  return { kind: "listings", scenarios, why: { kind: "first-wrong-step" } };
+  return { kind: "listings", scenarios, why: FOR_FIRST_WRONG_STEP };
 }
 
 /** Whether the digests are missing, but their known hash shows that the program prints them. */
@@ -316,38 +308,31 @@ async function chooseNextRequest(
   const open = observed.find(({ runOutput }) => runOutput.scenario === scenario);
   if (open !== undefined && canRequestDigests(open.runOutput)) {
     const scenarios = [open.runOutput.scenario];
-    return { kind: "listings", scenarios, why: { kind: "first-wrong-step" } };
+    return { kind: "listings", scenarios, why: FOR_FIRST_WRONG_STEP };
   }
   const sets = several?.sets.filter(isReproducing);
   const candidates = sets?.map(({ members }) => members) ?? diagnosis?.candidates ?? [];
   if (candidates.length === 0) return null;
   const runs = await MutationRuns.of(evidence.lab);
   const asked = new Set(observed.map(({ runOutput }) => runKeyOf(runOutput.scenario)));
+  const hasDigests = observed.some(({ runOutput }) => runOutput.digests_sha256 !== null);
+  const known = { observedIds: asked, of: hasDigests ? "states" : "end" } as const;
+  const requestDecision = (scenario: Scenario, causes: number): RunRequest => ({
+    kind: "hashes",
+    scenarios: [scenario],
+    why: `scenarios that tell the ${causes} possible causes apart`,
+  });
   if (candidates.length > 1) {
-    const hasDigests = observed.some(({ runOutput }) => runOutput.digests_sha256 !== null);
-    const of = hasDigests ? "states" : "end";
-    const decider = await findDecidingScenario(
-      runs,
-      candidates,
-      { observedIds: asked, of },
-      runContext,
-    );
-    const why = { kind: "decide", of: candidates.length, parts: decider?.parts ?? 0 } as const;
-    if (decider !== null) return { kind: "hashes", scenarios: [decider.scenario], why };
+    const decider = await findDecidingScenario(runs, candidates, known, runContext);
+    if (decider !== null) return requestDecision(decider.scenario, candidates.length);
   }
-  const of = observed.some((checked) => checked.runOutput.digests_sha256 !== null)
-    ? "states"
-    : "end";
-  const deciding =
-    diagnosis === null || several !== null
-      ? null
-      : await distinguishEquivalents(runs, diagnosis, { observedIds: asked, of }, runContext);
-  if (deciding !== null) {
-    const why = { kind: "decide", of: deciding.parts, parts: deciding.parts } as const;
-    return { kind: "hashes", scenarios: [deciding.scenario], why };
+  if (diagnosis !== null && several === null) {
+    const decider = await distinguishEquivalents(runs, diagnosis, known, runContext);
+    if (decider !== null) return requestDecision(decider.scenario, decider.parts);
   }
   const scenarios = await freshScenarios(evidence, candidates, runs, { runContext, work, asked });
-  return scenarios.length === 0 ? null : { kind: "hashes", scenarios, why: { kind: "foretell" } };
+  const why = "new scenarios, to prove the cause by predicting their output";
+  return scenarios.length === 0 ? null : { kind: "hashes", scenarios, why, isOnlyProof: true };
 }
 
 /** A rule of the simulation that the correct run uses in a step. */

@@ -67,7 +67,7 @@ async function converse(
   for (;;) {
     const answer = await explainRunOutputs(lab, [...seen.values()], PATIENT);
     answers.push(answer);
-    if (answer.next === null || answer.next.why.kind === "foretell" || answers.length > 8) {
+    if (answer.next === null || answer.next.isOnlyProof || answers.length > 8) {
       return answers;
     }
     for (const scenario of answer.next.scenarios) {
@@ -94,7 +94,7 @@ describe("the explanation of a program", () => {
     // A single bug explains everything, so no set of bugs is reported.
     expect(several).toBeNull();
     // The cause remains a hypothesis until its predictions are tested.
-    expect(next?.why.kind).toBe("foretell");
+    expect(next?.isOnlyProof).toBe(true);
     expect(next?.scenarios.filter(({ listed }) => listed !== null)).toEqual([]);
     expect(next?.scenarios.length).toBeGreaterThanOrEqual(200);
     expect(first_wrong?.step).not.toBeNull();
