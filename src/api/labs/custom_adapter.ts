@@ -1,11 +1,9 @@
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { release } from "../../base/memory.ts";
+import { describeCases } from "../../custom_labs/cases/case_name.ts";
 import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
-import {
-  describeCases,
-  describeUnrecordedCases,
-} from "../../custom_labs/cases/unrecorded_cases.ts";
+import { describeUnrecordedCases } from "../../custom_labs/cases/unrecorded_cases.ts";
 import { customLabVersions } from "../../custom_labs/check/check_custom.ts";
 import { caseUrl, checkServed, formatServedCommand } from "../../custom_labs/check/check_served.ts";
 import {

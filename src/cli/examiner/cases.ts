@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { readFlagTable } from "../../base/text/flag_table.ts";
 import { didYouMean } from "../../base/text/near_names.ts";
+import { describeCases } from "../../custom_labs/cases/case_name.ts";
 import type { Case } from "../../exam/exam.ts";
 import { type AutoSuite, describeAutoRefusal, loadAutoSuite } from "../../exam/plan/auto_suite.ts";
 import { type NamedCase, nameMatcher, shortName } from "../../exam/plan/case_names.ts";
@@ -234,7 +235,7 @@ export function selectCasesByPattern<T extends NamedCase>(
   const selected = asked.filter((testCase) => !skipped.has(testCase));
   if (selected.length > 0) return selected;
   throw new UsageError(
-    `--skip ${skip.join(",")} skips every case; keep at least one of ${namesOf(asked)}`,
+    `--skip ${skip.join(",")} skips every case; keep at least one of ${describeCases(asked)}`,
   );
 }
 
@@ -248,13 +249,8 @@ export function matchingCases<T extends NamedCase>(
   const matched = all.filter(({ name, aliases = [] }) => [name, ...aliases].some(matches));
   if (matched.length > 0) return matched;
   throw new UsageError(
-    `${option} ${glob} matches no case; ${didYouMean(glob, all.map(shortName), `the cases are ${namesOf(all)}`)}`,
+    `${option} ${glob} matches no case; ${didYouMean(glob, all.map(shortName), `the cases are ${describeCases(all)}`)}`,
   );
-}
-
-function namesOf(cases: readonly NamedCase[]): string {
-  const names = cases.slice(0, 12).map(({ name }) => name);
-  return `${names.join(", ")}${cases.length > 12 ? ", …" : ""}`;
 }
 
 function readSuiteFile({ suites }: Lab, file: string): string {

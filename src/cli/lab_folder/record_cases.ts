@@ -1,8 +1,8 @@
 import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { plural } from "../../base/text/plural.ts";
+import { describeCases } from "../../custom_labs/cases/case_name.ts";
 import { withFormerRules } from "../../custom_labs/cases/execution_rules.ts";
 import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
-import { describeCases } from "../../custom_labs/cases/unrecorded_cases.ts";
 import { findInputConversion, needsRecording } from "../../custom_labs/custom_lab.ts";
 import { MANIFEST } from "../../custom_labs/golden/manifest.ts";
 import { CONFIG_FILE, LabFileError } from "../../custom_labs/lab_files.ts";

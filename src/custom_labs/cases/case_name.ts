@@ -48,3 +48,10 @@ export function findNameError({ name, isWritten }: CaseName, hasHeading: boolean
 function nameOfFlags(flags: string): string {
   return flags.replaceAll(/[^A-Za-z0-9._]+/g, "-").replaceAll(/^[-.]+|-+$/g, "");
 }
+
+const SHOWN_CASES = 12;
+
+export function describeCases(cases: readonly { readonly name: string }[]): string {
+  const names = cases.slice(0, SHOWN_CASES).map(({ name }) => name);
+  return `${names.join(", ")}${cases.length > SHOWN_CASES ? ", …" : ""}`;
+}

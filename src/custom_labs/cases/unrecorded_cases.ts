@@ -7,14 +7,7 @@ import {
   inputError,
 } from "../custom_lab.ts";
 import { CONFIG_FILE } from "../lab_files.ts";
-import type { CustomCase } from "./read_cases.ts";
-
-const SHOWN_CASES = 12;
-
-export function describeCases(cases: readonly CustomCase[]): string {
-  const names = cases.slice(0, SHOWN_CASES).map(({ name }) => name);
-  return `${names.join(", ")}${cases.length > SHOWN_CASES ? ", …" : ""}`;
-}
+import { describeCases } from "./case_name.ts";
 
 /** Describes the cases to record before an oracle can serve the suite; null if there are none. */
 export async function describeUnrecordedCases(lab: CustomLab): Promise<string | null> {

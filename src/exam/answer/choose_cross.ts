@@ -107,7 +107,7 @@ export function chooseCrossAnswer(plain: Answer, choosePlain: ChoosePlainAnswer)
   };
 }
 
-function concernsPair(
+export function concernsPair(
   difference: GroupDifference,
   { from, name }: Record<"from" | "name", string>,
 ): boolean {

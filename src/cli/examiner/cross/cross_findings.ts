@@ -1,5 +1,6 @@
 import type { CustomCase } from "../../../custom_labs/cases/read_cases.ts";
-import type { Case, Exam, GroupDifference, Split } from "../../../exam/exam.ts";
+import { concernsPair } from "../../../exam/answer/choose_cross.ts";
+import type { Case, Exam, Split } from "../../../exam/exam.ts";
 import { lacks } from "../../../exam/executions/capabilities.ts";
 import type { NamedCase } from "../../../exam/plan/case_names.ts";
 import type { Interruption } from "../../system/interruption.ts";
@@ -36,7 +37,9 @@ export async function explainCross<TCase extends NamedCase>(
   const logs: NonNullable<CrossMembers["logs"]> = [];
   const lacking = new Set<string>();
   for (const pair of pairs) {
-    const split = labFindings?.cross.splits?.find(({ difference }) => isOfPair(difference, pair));
+    const split = labFindings?.cross.splits?.find(({ difference }) =>
+      concernsPair(difference, pair),
+    );
     const runs = listRunsToLog(examiner, pair, split, shrunk[0]);
     const compared = await compareLogsOfPair(examiner, pair, runs, interruption);
     if (labFindings && !split && compared.difference?.line == null)
@@ -134,10 +137,6 @@ function describeMissingSplit<TCase extends NamedCase>(
   return [
     `shorter runs didn't reveal the ${lab.stepName} where ${from} and ${name} diverge${advice}`,
   ];
-}
-
-function isOfPair(difference: GroupDifference, { from, name }: DifferingPair<unknown>): boolean {
-  return [from, name].includes(difference.from) && [from, name].includes(difference.name);
 }
 
 /** Lists the pairs of programs that differ: those of the example first, then the most frequent. */
