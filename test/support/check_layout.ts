@@ -1,25 +1,12 @@
-import {
-  type AnyField,
-  type Count,
-  type IntegerField,
-  keyField,
-  type Layout,
-  type RepeatField,
-} from "../../src/dumps/layout/layout.ts";
-import { FieldLookup } from "../../src/dumps/layout/lookup.ts";
-import {
-  fitsInteger,
-  INTEGERS,
-  integerText,
-  sizeOfNumber,
-} from "../../src/dumps/layout/numbers.ts";
+import type { AnyField, IntegerField, Layout, RepeatField } from "../../src/dumps/layout/layout.ts";
+import { INTEGERS, integerText } from "../../src/dumps/layout/numbers.ts";
 
 /**
  * Throws an Error, with the path of the first invalid field, if the layout can't be parsed or its
  * fields are ambiguous.
  */
 export function checkLayout(layout: Layout<never>): void {
-  checkFields(layout, { owner: "", inRepeat: false, keyed: null }, new FieldLookup());
+  checkFields(layout, { owner: "", inRepeat: false, keyed: null });
 }
 
 interface FieldContext {
@@ -30,22 +17,17 @@ interface FieldContext {
   readonly keyed: string | null;
 }
 
-type EarlierFields = FieldLookup<IntegerField<unknown>>;
+type EarlierFields = Map<string, IntegerField<unknown>>;
 
 function refuse(path: string, reason: string): never {
   throw new Error(`${path === "" ? "the layout" : path}: ${reason}`);
 }
 
-/** Checks fields and returns their minimum total size in bytes. */
-function checkFields(
-  fields: readonly AnyField[],
-  context: FieldContext,
-  earlier: EarlierFields,
-): number {
+function checkFields(fields: readonly AnyField[], context: FieldContext): void {
   const { owner } = context;
+  const earlier: EarlierFields = new Map();
   if (fields.length === 0) refuse(owner, "it needs at least one field");
   const names = new Set<string>();
-  let min = 0;
   for (const [i, field] of fields.entries()) {
     const { name } = field;
     if (name === "") refuse(owner, `field ${i}, counted from 0, has an empty name`);
@@ -55,45 +37,24 @@ function checkFields(
     }
     if (names.has(name)) refuse(path, "an earlier field has the same name");
     names.add(name);
-    min += checkField(field, path, context, earlier);
+    checkField(field, path, context, earlier);
   }
-  return min;
 }
 
-/** Checks a field, adds it to `earlier`, and returns its minimum size in bytes. */
+/** Checks a field, and adds an integer to `earlier`. */
 function checkField(
   field: AnyField,
   path: string,
   context: FieldContext,
   earlier: EarlierFields,
-): number {
-  const inside = { ...context, owner: path };
-  switch (field.kind) {
-    case "integer":
-      checkInteger(field, path);
-      earlier.add(field.name, field);
-      return sizeOfNumber(field.type);
-    case "group":
-      return checkFields(field.fields, inside, earlier.addGroup(field.name));
-    case "float":
-      earlier.add(field.name, null);
-      return sizeOfNumber(field.type);
-    case "text":
-    case "bytes":
-      checkNumber("length", field.length, path, earlier);
-      earlier.add(field.name, null);
-      return typeof field.length === "number" ? field.length : 0;
-    case "optional":
-      checkReference("flag", field.flag, path, earlier);
-      checkFields(field.fields, inside, new FieldLookup(earlier));
-      earlier.add(field.name, null);
-      return 0;
-    case "repeat": {
-      const min = checkRepeat(field, path, context, earlier);
-      earlier.add(field.name, null);
-      return min;
-    }
+): void {
+  if (field.kind === "integer") {
+    checkInteger(field, path);
+    earlier.set(field.name, field);
   }
+  if (field.kind === "group") checkFields(field.fields, { ...context, owner: path });
+  if (field.kind === "text") checkLength(field.length, path, earlier);
+  if (field.kind === "repeat") checkRepeat(field, path, context, earlier);
 }
 
 function checkInteger({ type, names, none }: IntegerField<unknown>, path: string): void {
@@ -104,24 +65,28 @@ function checkInteger({ type, names, none }: IntegerField<unknown>, path: string
   }
   if (none === undefined) return;
   const digits = integerText(type, none);
-  if (!fitsInteger(type, none)) {
+  const fits =
+    typeof none === "number"
+      ? Number.isSafeInteger(none) && none >= (isSigned ? -largest : 0) && none < largest
+      : bytes === 8;
+  if (!fits) {
     refuse(path, `none is ${digits}; expected a value that ${type} can hold exactly`);
   }
   const name = names?.[Number(digits)];
   if (name !== undefined) refuse(path, `none is ${digits}, which is also the value of "${name}"`);
 }
 
-/** Checks that a length or count is a positive constant or refers to an earlier integer. */
-function checkNumber(what: string, count: Count, path: string, earlier: EarlierFields): void {
-  if (typeof count === "string") checkReference(what, count, path, earlier);
-  else if (!Number.isSafeInteger(count) || count < 1) {
-    refuse(path, `its ${what} is ${count}; expected a positive integer or a field name`);
+/** Checks that a length is a positive constant or refers to an earlier integer. */
+function checkLength(length: number | string, path: string, earlier: EarlierFields): void {
+  if (typeof length === "string") checkReference("length", length, path, earlier);
+  else if (!Number.isSafeInteger(length) || length < 1) {
+    refuse(path, `its length is ${length}; expected a positive integer or a field name`);
   }
 }
 
 function checkReference(what: string, name: string, path: string, earlier: EarlierFields): void {
-  const integer = earlier.find(name);
-  if (integer === null) {
+  const integer = earlier.get(name);
+  if (integer === undefined) {
     refuse(path, `its ${what} is "${name}"; expected the name of an earlier integer`);
   }
   if (integer.none !== undefined) {
@@ -132,28 +97,28 @@ function checkReference(what: string, name: string, path: string, earlier: Earli
   }
 }
 
-/** Checks a repeat and returns its minimum size in bytes. */
 function checkRepeat(
   { count, fields, isNode, key }: RepeatField<unknown>,
   path: string,
   { inRepeat, keyed }: FieldContext,
   earlier: EarlierFields,
-): number {
+): void {
   if (keyed !== null) {
     refuse(path, `a repeat can't be inside ${keyed}, whose elements have a key`);
   }
   if (isNode && inRepeat) {
     refuse(path, "the cluster's nodes can't be inside another repeat");
   }
-  checkNumber("count", count, path, earlier);
+  checkReference("count", count, path, earlier);
   const inside = { owner: `${path}[]`, inRepeat: true, keyed: key === null ? null : path };
-  const min = checkFields(fields, inside, new FieldLookup(earlier));
-  if (key !== null && keyField(fields, key) === null) {
-    refuse(path, `its key is "${key}"; expected a text, bytes or integer field of its elements`);
+  checkFields(fields, inside);
+  if (key !== null && !hasKeyField(fields, key.split("."))) {
+    refuse(path, `its key is "${key}"; expected a text or integer field of its elements`);
   }
-  if (typeof count === "number") return count * min;
-  if (min === 0) {
-    refuse(path, "its elements may be empty, so the size of a dump doesn't bound their count");
-  }
-  return 0;
+}
+
+function hasKeyField(fields: readonly AnyField[], [name, ...rest]: readonly string[]): boolean {
+  const field = fields.find((member) => member.name === name);
+  if (rest.length > 0) return field?.kind === "group" && hasKeyField(field.fields, rest);
+  return field?.kind === "integer" || field?.kind === "text";
 }

@@ -152,16 +152,11 @@ function siblingPairs(table: FieldTable): Siblings[] {
     for (const [i, second] of members.entries()) {
       const first = members[i - 1];
       if (first === undefined || areRepeated[i - 1] || areRepeated[i]) continue;
-      if (alwaysOccurTogether(table, first.from, second.to)) pairs.push({ first, second });
+      pairs.push({ first, second });
     }
   }
   const leaves = ({ first, second }: Siblings) => second.to - first.from;
   return pairs.sort((a, b) => leaves(a) - leaves(b));
-}
-
-/** Whether the leaves [from, to) are all in the same optional field, or in none. */
-function alwaysOccurTogether({ leaves }: FieldTable, from: number, to: number): boolean {
-  return leaves.slice(from, to).every(({ optional }) => optional === leaves[from]?.optional);
 }
 
 /** Whether the field exists, and the submission has its bytes `shift` bytes later. */

@@ -48,14 +48,11 @@ export function findWrongString(
   };
 }
 
-/** Finds the text field that `length` measures. Skips one in a nested list or optional part. */
+/** Finds the text field that `length` measures. */
 function findTextSizedBy({ walk }: FieldMap, length: Leaf): Leaf | null {
   const steps = walk.program.filter((step) => step.op === "leaf");
   const register = steps.find(({ leaf }) => leaf === length)?.keep ?? NO_REGISTER;
   if (register === NO_REGISTER) return null;
   const sized = steps.find((step) => step.length === register)?.leaf;
-  if (sized === undefined || !isTextType(sized.type)) return null;
-  const isBeside =
-    sized.repeats.length === length.repeats.length && sized.optional === length.optional;
-  return isBeside ? sized : null;
+  return sized !== undefined && isTextType(sized.type) ? sized : null;
 }

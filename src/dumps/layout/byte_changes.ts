@@ -92,19 +92,6 @@ class ByteChanges extends LayoutMutations {
       this.at(kind, "big-endian", sentence, ...bigEndian(field));
     }
     if (field.names !== undefined) this.addEnumChanges(field, field.names, kind);
-    // Little-endian zero padding has the same bytes as a wider type, which is covered above.
-    if (!field.type.endsWith("be")) return;
-    for (const width of [4, 8].filter((wide) => wide > sizeOfNumber(field.type))) {
-      const padding = "\0".repeat(width - sizeOfNumber(field.type));
-      const sentence = `${kind} is followed by ${padding.length} zero bytes, as if aligned to ${width} bytes.`;
-      this.at(
-        kind,
-        `padded-to-${width}`,
-        sentence,
-        field,
-        constantText(`${field.name}_padding`, padding),
-      );
-    }
   }
 
   private addEnumChanges(field: AnyField, names: readonly string[], kind: string): void {
@@ -360,7 +347,7 @@ function aligned(fields: readonly AnyField[], withTail: boolean): readonly AnyFi
   return result;
 }
 
-/** A field's size in bytes; null if it varies or the field is a repeat or optional. */
+/** A field's size in bytes; null if it varies or the field is a repeat. */
 function fixedSizeOf(field: AnyField): number | null {
   if (field.kind === "group") {
     const sizes = field.fields.map(fixedSizeOf);

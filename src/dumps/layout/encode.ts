@@ -176,15 +176,6 @@ function compileField<T>(field: Exclude<Field<T>, { kind: "group" }>): Encode<T>
       return field.type === "utf8"
         ? (writer, offset, of) => writeBytes(writer, offset, utf8Bytes(field.value(of)))
         : (writer, offset, of) => writeAscii(writer, offset, field.value(of));
-    case "bytes":
-      return (writer, offset, of) => writeBytes(writer, offset, field.value(of));
-    case "optional": {
-      const encodePart = compileFields(field.fields);
-      return (writer, offset, of) => {
-        const part = field.part(of);
-        return part === null ? offset : encodePart(writer, offset, part);
-      };
-    }
     case "repeat": {
       const encoder = compileElement(field.fields);
       return (writer, offset, of) => {

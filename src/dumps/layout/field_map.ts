@@ -81,14 +81,6 @@ export class FieldCursor extends FieldIterator {
         this.count[step.depth] = count;
         this.index[step.depth] = 0;
         this.instruction = count === 0 ? step.end : this.instruction + 1;
-      } else if (step.op === "optional") {
-        const flag = this.registers[step.register];
-        if (flag !== 0 && flag !== 1) {
-          throw new LayoutMismatch(
-            `the flag for ${step.kind} at byte ${start} is ${flag}, not 0 or 1`,
-          );
-        }
-        this.instruction = flag === 0 ? step.end : this.instruction + 1;
       } else {
         const index = (this.index[step.depth] as number) + 1;
         this.index[step.depth] = index;

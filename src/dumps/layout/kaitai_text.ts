@@ -10,7 +10,7 @@ type Hints = ReadonlyMap<string, string>;
 /** Translates a lab's layout to Kaitai Struct YAML, preserving every field's path. */
 export function kaitaiText(id: string, layout: Layout<never>, hints: Hints = new Map()): string {
   const writer = new KaitaiWriter(hints);
-  const seq = writer.sequence([layout as readonly AnyField[]], "");
+  const seq = writer.sequence(layout as readonly AnyField[], "");
   const magic = magicOf(layout);
   if (magic !== null) seq[0] = { id: "magic", contents: magic, ...writer.hint("magic") };
   const sections = Object.entries({ types: writer.types, enums: writer.enums }).filter(
@@ -19,9 +19,6 @@ export function kaitaiText(id: string, layout: Layout<never>, hints: Hints = new
   const meta = { id, endian: "le" };
   return dump({ meta, seq, ...Object.fromEntries(sections) }, { lineWidth: -1 });
 }
-
-/** The fields of a structure and of each enclosing structure, innermost first. */
-type Scopes = readonly [readonly AnyField[], ...(readonly AnyField[])[]];
 
 /** Translates fields, and collects the types and enumerations that they need. */
 class KaitaiWriter {
@@ -33,10 +30,10 @@ class KaitaiWriter {
     this.hints = hints;
   }
 
-  sequence(scopes: Scopes, prefix: string): Mapping[] {
-    return scopes[0].map((field) => ({
+  sequence(fields: readonly AnyField[], prefix: string): Mapping[] {
+    return fields.map((field) => ({
       id: field.name,
-      ...this.attributes(field, scopes, prefix),
+      ...this.attributes(field, prefix),
       ...("note" in field && field.note !== "" && { doc: field.note }),
       ...(field.kind === "repeat" && field.key !== null && { "-assay-key": field.key }),
       ...this.hint(prefix + field.name),
@@ -47,10 +44,10 @@ class KaitaiWriter {
     return this.hints.has(kind) ? { "-assay-culprit": this.hints.get(kind) } : {};
   }
 
-  private attributes(field: AnyField, scopes: Scopes, prefix: string): Mapping {
+  private attributes(field: AnyField, prefix: string): Mapping {
     const name = `${prefix}${field.name}`.replace(/\W+/g, "_");
     if ("fields" in field) {
-      const seq = this.sequence([field.fields, ...scopes], prefix + childPrefix(field));
+      const seq = this.sequence(field.fields, prefix + childPrefix(field));
       this.types[name] = { seq };
     }
     switch (field.kind) {
@@ -61,17 +58,13 @@ class KaitaiWriter {
       case "text":
         return {
           type: "str",
-          size: expression(field.length, scopes),
+          size: field.length,
           encoding: field.type === "utf8" ? "UTF-8" : "ASCII",
         };
-      case "bytes":
-        return { size: expression(field.length, scopes) };
       case "group":
         return { type: name };
-      case "optional":
-        return { type: name, if: `${expression(field.flag, scopes)}.to_i == 1` };
       case "repeat":
-        return { type: name, repeat: "expr", "repeat-expr": expression(field.count, scopes) };
+        return { type: name, repeat: "expr", "repeat-expr": field.count };
     }
   }
 
@@ -83,15 +76,4 @@ class KaitaiWriter {
     this.enums[enumName] = { ...names.map((name) => name.toLowerCase()) };
     return { ...plain, enum: enumName };
   }
-}
-
-/**
- * Translates a length, count or flag: a constant, or a path such as `_parent.count` to the nearest
- * field with that name.
- */
-function expression(source: number | string, scopes: Scopes): number | string {
-  if (typeof source === "number") return source;
-  const [head] = source.split(".");
-  const depth = scopes.findIndex((fields) => fields.some(({ name }) => name === head));
-  return "_parent.".repeat(depth) + source;
 }

@@ -20,25 +20,17 @@ export interface IntegerField<T> {
   value(of: T): number | U64;
 }
 
-/**
- * A binary64 field. Every NaN is written as the same quiet NaN; to write specific bits, return two
- * 32-bit halves.
- */
+/** An IEEE 754 binary64 field. */
 export interface FloatField<T> {
   readonly kind: "float";
   readonly name: string;
   readonly type: FloatType;
   readonly note: string;
-  value(of: T): number | U64;
+  value(of: T): number;
 }
 
-/**
- * A field's size in bytes, or a repeat's in elements: a constant, or the name of an earlier integer
- * field, such as `payload_len` or `header.count`. Names resolve from the innermost element or group
- * outwards.
- */
+/** A size in bytes: a constant, or the name of an earlier sibling such as `payload_len`. */
 export type Length = number | string;
-export type Count = number | string;
 
 /** A string whose length is given in bytes. */
 export interface TextField<T> {
@@ -51,31 +43,12 @@ export interface TextField<T> {
   value(of: T): string;
 }
 
-/** Bytes that aren't text; shown as hex digits. */
-export interface BytesField<T> {
-  readonly kind: "bytes";
-  readonly name: string;
-  readonly length: Length;
-  readonly note: string;
-  value(of: T): Uint8Array;
-}
-
 export type NumberField<T> = IntegerField<T> | FloatField<T>;
 
 export interface GroupField<T> {
   readonly kind: "group";
   readonly name: string;
   readonly fields: readonly Field<T>[];
-}
-
-/** Fields that are present if an earlier integer, the flag, is 1, and absent if it is 0. */
-export interface OptionalField<T> {
-  readonly kind: "optional";
-  readonly name: string;
-  readonly flag: string;
-  readonly fields: readonly Field<unknown>[];
-  /** The value to read the fields from; null if they are absent. */
-  part(of: T): unknown;
 }
 
 /** How reports name an element: `transaction 1.3`. */
@@ -88,11 +61,12 @@ export interface EntryNaming {
 export interface RepeatField<T> {
   readonly kind: "repeat";
   readonly name: string;
-  readonly count: Count;
+  /** The name of an earlier sibling that holds the number of elements. */
+  readonly count: string;
   /** Whether each element is a node of the cluster. */
   readonly isNode: boolean;
   /**
-   * The field by which elements are sorted in ascending order: strings and bytes bytewise, integers
+   * The field by which elements are sorted in ascending order: strings bytewise, integers
    * by value. Null if elements are identified by index.
    */
   readonly key: string | null;
@@ -102,13 +76,7 @@ export interface RepeatField<T> {
 }
 
 export type Field<T> =
-  | IntegerField<T>
-  | FloatField<T>
-  | TextField<T>
-  | BytesField<T>
-  | GroupField<T>
-  | OptionalField<T>
-  | RepeatField<T>;
+  IntegerField<T> | FloatField<T> | TextField<T> | GroupField<T> | RepeatField<T>;
 
 /** The elements of a repeat. `at` may return the same object each time, with new contents. */
 export interface Sequence<T> {
@@ -149,18 +117,9 @@ export const i32be = integer<number>("i32be");
 export const i64le = integer<number | U64>("i64le");
 export const i64be = integer<number | U64>("i64be");
 
-function float(type: FloatType) {
-  return <T>(name: string, value: (of: T) => number | U64, note = ""): FloatField<T> => ({
-    kind: "float",
-    name,
-    type,
-    note,
-    value,
-  });
+export function f64le<T>(name: string, value: (of: T) => number, note = ""): FloatField<T> {
+  return { kind: "float", name, type: "f64le", note, value };
 }
-
-export const f64le = float("f64le");
-export const f64be = float("f64be");
 
 /** An integer that may be missing: if `value` is null, `none` is written. */
 export function integerOrNone<T>(
@@ -179,11 +138,6 @@ export function integerOrNone<T>(
     note: note === "" ? meaning : `${note}; ${meaning}`,
     value: (of) => value(of) ?? none,
   };
-}
-
-/** Declares the flag that says whether an {@link optional} field is present. */
-export function flag<T>(name: string, isPresent: (of: T) => boolean): IntegerField<T> {
-  return enum8(name, ["absent", "present"], (of) => (isPresent(of) ? 1 : 0));
 }
 
 /** A one-byte enumeration with its names in order of value. */
@@ -216,15 +170,6 @@ export function utf8<T>(
   return { kind: "text", name, type: "utf8", length, note, value };
 }
 
-export function bytes<T>(
-  name: string,
-  length: Length,
-  value: (of: T) => Uint8Array,
-  note = "",
-): BytesField<T> {
-  return { kind: "bytes", name, length, note, value };
-}
-
 /** The constant that a dump begins with. */
 export function magic<T>(constant: string): TextField<T> {
   return text("magic", constant.length, () => constant, `the constant "${constant}", no NUL`);
@@ -240,18 +185,9 @@ export function group<T>(name: string, ...fields: readonly Field<T>[]): GroupFie
   return { kind: "group", name, fields };
 }
 
-export function optional<T, U>(
-  name: string,
-  flag: string,
-  part: (of: T) => U | null,
-  ...fields: readonly Field<U>[]
-): OptionalField<T> {
-  return { kind: "optional", name, flag, part, fields: fields as Field<unknown>[] };
-}
-
 export function repeat<T, U>(
   name: string,
-  count: Count,
+  count: string,
   items: (of: T) => Sequence<U>,
   ...fields: readonly Field<U>[]
 ): RepeatField<T> {
@@ -272,7 +208,7 @@ export function repeat<T, U>(
  */
 export function repeatKeyed<T, U>(
   name: string,
-  count: Count,
+  count: string,
   key: string,
   items: (of: T) => Sequence<U>,
   ...fields: readonly Field<U>[]
@@ -283,7 +219,7 @@ export function repeatKeyed<T, U>(
 /** A {@link repeat} whose elements are the nodes of the cluster. */
 export function repeatNodes<T, U>(
   name: string,
-  count: Count,
+  count: string,
   items: (of: T) => Sequence<U>,
   ...fields: readonly Field<U>[]
 ): RepeatField<T> {
@@ -292,33 +228,10 @@ export function repeatNodes<T, U>(
 
 /**
  * Lets reports name a repeat's elements. The repeat must directly follow its count, and contain no
- * repeats or optional fields.
+ * repeats.
  */
 export function named<T>(noun: string, list: RepeatField<T>, by = list.key): RepeatField<T> {
   return { ...list, naming: { noun, by } };
-}
-
-type KeyField = IntegerField<unknown> | TextField<unknown> | BytesField<unknown>;
-
-/**
- * Resolves the path `key` among an element's fields. Returns null unless it is an integer, string
- * or bytes field.
- */
-export function keyField(fields: readonly AnyField[], key: string): KeyField | null {
-  let members = fields;
-  let field: AnyField | undefined;
-  for (const name of key.split(".")) {
-    field = members.find((member) => member.name === name);
-    members = field?.kind === "group" ? field.fields : [];
-  }
-  switch (field?.kind) {
-    case "integer":
-    case "text":
-    case "bytes":
-      return field;
-    default:
-      return null;
-  }
 }
 
 /**

@@ -104,22 +104,6 @@ export function halvesOf(value: number | U64): U64 {
   return { hi: ((value - lo) / 0x1_0000_0000) >>> 0, lo };
 }
 
-/**
- * Whether the type can hold the integer. A number must be whole and within 2^53 of 0; halves must
- * each be a u32.
- */
-export function fitsInteger(type: IntegerType, value: number | U64): boolean {
-  const { bytes, isSigned } = INTEGERS[type];
-  if (typeof value !== "number") return bytes === 8 && isU32(value.hi) && isU32(value.lo);
-  const values = 2 ** (8 * bytes);
-  const lowest = isSigned ? -values / 2 : 0;
-  return Number.isSafeInteger(value) && value >= lowest && value < lowest + values;
-}
-
-function isU32(value: number): boolean {
-  return value === value >>> 0;
-}
-
 /** Formats an integer in decimal. The type decides whether a value given as halves is signed. */
 export function integerText(type: IntegerType, value: number | U64): string {
   if (typeof value === "number") return String(value);

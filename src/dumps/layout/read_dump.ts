@@ -1,4 +1,4 @@
-import { hex } from "../../base/hex.ts";
+import { latin1Text } from "../../base/text/byte_characters.ts";
 import { fieldMapOf } from "./field_map.ts";
 import { type FieldBytes, fieldsOf } from "./fields.ts";
 import type { Field, Layout } from "./layout.ts";
@@ -6,10 +6,10 @@ import { type FloatType, INTEGERS, isIntegerType, readInteger } from "./numbers.
 import { utf8Text } from "./value.ts";
 
 /**
- * A decoded value: a number (a bigint for 64-bit integers), a string, bytes in hex, a group's
- * fields by name, or a repeat's elements. An absent optional field is null.
+ * A decoded value: a number (a bigint for 64-bit integers), a string, a group's fields by name, or
+ * a repeat's elements.
  */
-export type DumpValue = number | bigint | string | null | DumpObject | readonly DumpValue[];
+export type DumpValue = number | bigint | string | DumpObject | readonly DumpValue[];
 
 export interface DumpObject {
   readonly [name: string]: DumpValue;
@@ -44,10 +44,6 @@ class Reader {
     switch (field.kind) {
       case "group":
         return this.object(field.fields, `${path}.`);
-      case "optional":
-        return this.isWithin(`${path}.`)
-          ? this.object(field.fields as readonly Field<never>[], `${path}.`)
-          : null;
       case "repeat": {
         const elements: DumpValue[] = [];
         let prefix = `${path}[0].`;
@@ -69,18 +65,10 @@ class Reader {
 
 function fieldValue({ leaf: { type }, bytes }: FieldBytes): DumpValue {
   if (type === "utf8") return utf8Text(bytes);
-  if (type === "hex") return hex(bytes);
-  if (type === "bytes") return latin1(bytes);
+  if (type === "bytes") return latin1Text(bytes);
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   if (!isIntegerType(type)) return view.getFloat64(0, (type as FloatType) === "f64le");
   const { bytes: size, isSigned, isLittleEndian } = INTEGERS[type];
   if (size < 8) return readInteger(type, view, 0);
   return isSigned ? view.getBigInt64(0, isLittleEndian) : view.getBigUint64(0, isLittleEndian);
-}
-
-/** One character per byte. TextDecoder can't do this: its latin1 is windows-1252. */
-function latin1(bytes: Uint8Array): string {
-  let text = "";
-  for (const byte of bytes) text += String.fromCharCode(byte);
-  return text;
 }

@@ -1,5 +1,4 @@
-import type { Count, EntryNaming, Field, Layout, Length } from "./layout.ts";
-import { FieldLookup } from "./lookup.ts";
+import type { EntryNaming, Field, Layout } from "./layout.ts";
 import { integerText, sizeOfNumber } from "./numbers.ts";
 
 /** A field without subfields. One leaf describes that field in every element of a repeat. */
@@ -38,8 +37,6 @@ export interface Leaf {
    * offset into it.
    */
   readonly whole?: Leaf;
-  /** The path of the innermost enclosing optional field, if any. */
-  readonly optional: string | null;
 }
 
 /** Creates a top-level leaf with default properties. */
@@ -56,12 +53,11 @@ export function plainLeaf(index: number, kind: string, type: string): Leaf {
     inNode: false,
     keyKind: null,
     repeats: [],
-    optional: null,
   };
 }
 
 /**
- * One step in parsing a dump. A register stores a length, count or flag for later steps; `keep` is
+ * One step in parsing a dump. A register stores a length or count for later steps; `keep` is
  * the register that a leaf's value is stored in.
  */
 export type Instruction =
@@ -70,14 +66,13 @@ export type Instruction =
       readonly op: "begin";
       readonly depth: number;
       readonly kind: string;
-      /** The number of elements; null if `register` holds it. */
-      readonly count: number | null;
+      /** Overrides the number of elements in `register`. */
+      readonly count?: number;
       readonly register: number;
       readonly naming?: EntryNaming | undefined;
       end: number;
     }
-  | { readonly op: "next"; readonly depth: number; readonly body: number }
-  | { readonly op: "optional"; readonly kind: string; readonly register: number; end: number };
+  | { readonly op: "next"; readonly depth: number; readonly body: number };
 
 type LeafInstruction = Extract<Instruction, { op: "leaf" }>;
 
@@ -90,18 +85,18 @@ export interface WalkProgram {
   readonly program: readonly Instruction[];
   readonly registers: number;
   readonly depth: number;
-  /** Whether the dump holds every length, count and flag before it is needed. */
+  /** Whether the dump holds every length and count before it is needed. */
   readonly isReadable: boolean;
 }
 
 export function compileWalk(layout: Layout<never>): WalkProgram {
   const compiler = new Compiler();
-  const context = { inNode: false, keyKind: null, repeats: [], optional: null };
-  compiler.fields(layout, "", context, new FieldLookup());
+  const context = { inNode: false, keyKind: null, repeats: [] };
+  compiler.fields(layout, "", context);
   return compiler;
 }
 
-type LeafContext = Pick<Leaf, "inNode" | "keyKind" | "repeats" | "optional">;
+type LeafContext = Pick<Leaf, "inNode" | "keyKind" | "repeats">;
 
 class Compiler implements WalkProgram {
   readonly leaves: Leaf[] = [];
@@ -110,12 +105,8 @@ class Compiler implements WalkProgram {
   depth = 0;
   isReadable = true;
 
-  fields(
-    fields: readonly Field<never>[],
-    prefix: string,
-    context: LeafContext,
-    earlier: FieldLookup<LeafInstruction>,
-  ): void {
+  fields(fields: readonly Field<never>[], prefix: string, context: LeafContext): void {
+    const earlier = new Map<string, LeafInstruction>();
     for (const field of fields) {
       const kind = prefix + field.name;
       switch (field.kind) {
@@ -123,83 +114,47 @@ class Compiler implements WalkProgram {
           const { type, names = null } = field;
           const none = field.none === undefined ? null : integerText(type, field.none);
           const size = sizeOfNumber(type);
-          earlier.add(field.name, this.leaf(kind, field, context, { type, size, names, none }));
+          earlier.set(field.name, this.leaf(kind, field, context, { type, size, names, none }));
           break;
         }
         case "float":
           this.leaf(kind, field, context, { type: field.type, size: sizeOfNumber(field.type) });
-          earlier.add(field.name, null);
           break;
-        case "text":
-        case "bytes":
-          this.sized(kind, field, context, earlier);
-          earlier.add(field.name, null);
+        case "text": {
+          const { type, length } = field;
+          if (typeof length === "number") this.leaf(kind, field, context, { type, size: length });
+          else {
+            const shape = { type, size: null, sizeFrom: length };
+            this.leaf(kind, field, context, shape, this.register(earlier.get(length)));
+          }
           break;
+        }
         case "group":
-          this.fields(field.fields, `${kind}.`, context, earlier.addGroup(field.name));
-          break;
-        case "optional":
-          this.optional(kind, field, context, earlier);
-          earlier.add(field.name, null);
+          this.fields(field.fields, `${kind}.`, context);
           break;
         case "repeat":
-          this.repeat(kind, field, context, earlier);
-          earlier.add(field.name, null);
+          this.repeat(kind, field, context, this.register(earlier.get(field.count)));
           break;
       }
     }
   }
 
-  private sized(
-    kind: string,
-    field: Extract<Field<never>, { length: Length }>,
-    context: LeafContext,
-    earlier: FieldLookup<LeafInstruction>,
-  ): void {
-    const { length } = field;
-    const type = field.kind === "bytes" ? "hex" : field.type;
-    if (typeof length === "number") this.leaf(kind, field, context, { type, size: length });
-    else {
-      const shape = { type, size: null, sizeFrom: length };
-      this.leaf(kind, field, context, shape, this.register(length, earlier));
-    }
-  }
-
-  private optional(
-    kind: string,
-    { flag, fields }: Extract<Field<never>, { kind: "optional" }>,
-    context: LeafContext,
-    earlier: FieldLookup<LeafInstruction>,
-  ): void {
-    const register = this.register(flag, earlier);
-    const optional = { op: "optional" as const, kind, register, end: 0 };
-    this.program.push(optional);
-    const inside = { ...context, optional: kind };
-    this.fields(fields as readonly Field<never>[], `${kind}.`, inside, new FieldLookup(earlier));
-    optional.end = this.program.length;
-  }
-
   private repeat(
     kind: string,
-    { count, fields, isNode, key, naming }: Extract<Field<never>, { kind: "repeat" }>,
+    { fields, isNode, key, naming }: Extract<Field<never>, { kind: "repeat" }>,
     context: LeafContext,
-    earlier: FieldLookup<LeafInstruction>,
+    register: number,
   ): void {
     const depth = context.repeats.length;
     this.depth = Math.max(this.depth, depth + 1);
-    const isFixed = typeof count === "number";
-    const register = isFixed ? NO_REGISTER : this.register(count, earlier);
-    const fixed = isFixed ? count : null;
-    const begin = { op: "begin" as const, depth, kind, count: fixed, register, naming, end: 0 };
+    const begin = { op: "begin" as const, depth, kind, register, naming, end: 0 };
     this.program.push(begin);
     const body = this.program.length;
-    const inside = {
-      ...context,
+    this.fields(fields as readonly Field<never>[], `${kind}[].`, {
       inNode: context.inNode || isNode,
       keyKind: key === null ? null : `${kind}[].${key}`,
       repeats: [...context.repeats, kind],
-    };
-    this.fields(fields as readonly Field<never>[], `${kind}[].`, inside, new FieldLookup(earlier));
+    });
     this.program.push({ op: "next", depth, body });
     begin.end = this.program.length;
   }
@@ -219,9 +174,8 @@ class Compiler implements WalkProgram {
   }
 
   /** Returns the register that will hold an earlier integer, allocating it on first use. */
-  private register(name: Exclude<Count, number>, earlier: FieldLookup<LeafInstruction>): number {
-    const integer = earlier.find(name);
-    if (integer === null) {
+  private register(integer: LeafInstruction | undefined): number {
+    if (integer === undefined) {
       this.isReadable = false;
       return NO_REGISTER;
     }

@@ -21,7 +21,7 @@ export function writeNumber(
       view.setUint32(offset, number, isLittleEndian);
       break;
     case 8:
-      if (isFloat) setFloat(view, offset, value, isLittleEndian);
+      if (isFloat) view.setFloat64(offset, number, isLittleEndian);
       // Fast path: most numbers fit in 32 bits, and the buffer is already zeroed.
       else if (isLittleEndian && typeof value === "number" && value >>> 0 === value) {
         view.setUint32(offset, value, true);
@@ -33,18 +33,4 @@ export function writeNumber(
 function setHalves(view: DataView, offset: number, { hi, lo }: U64, isLittleEndian: boolean): void {
   view.setUint32(isLittleEndian ? offset + 4 : offset, hi, isLittleEndian);
   view.setUint32(isLittleEndian ? offset : offset + 4, lo, isLittleEndian);
-}
-
-/** Every NaN is written with these bits, because JavaScript engines don't preserve NaN payloads. */
-const QUIET_NAN: U64 = { hi: 0x7ff8_0000, lo: 0 };
-
-function setFloat(
-  view: DataView,
-  offset: number,
-  value: number | U64,
-  isLittleEndian: boolean,
-): void {
-  if (typeof value !== "number") setHalves(view, offset, value, isLittleEndian);
-  else if (Number.isNaN(value)) setHalves(view, offset, QUIET_NAN, isLittleEndian);
-  else view.setFloat64(offset, value, isLittleEndian);
 }

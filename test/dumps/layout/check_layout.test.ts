@@ -1,15 +1,12 @@
 import { describe, expect, test } from "vitest";
 import {
   type AnyField,
-  bytes,
   enum8,
   f64le,
-  flag,
   group,
   i8,
   i32le,
   integerOrNone,
-  optional,
   repeat,
   repeatKeyed,
   repeatNodes,
@@ -33,18 +30,6 @@ describe("accepts a layout with", () => {
   test.each<[string, readonly AnyField[]]>([
     ["one field", [count]],
     ["a length of any integer type", [i32le("len", zero), utf8("word", "len", word)]],
-    [
-      "a count in a group before",
-      [group("header", count), repeat("items", "header.count", empty, u8("a", zero))],
-    ],
-    [
-      "a count around the element",
-      [count, repeat("rows", 3, empty, repeat("cells", "count", empty, u8("a", zero)))],
-    ],
-    [
-      "a fixed count of elements that may be empty",
-      [count, repeat("rows", 3, empty, text("a", "count", word))],
-    ],
     ["the same name in two groups", [group("a", count), group("b", count)]],
     ["256 names of a u8", [enum8("role", names(256), zero)]],
     [
@@ -56,52 +41,11 @@ describe("accepts a layout with", () => {
       [integerOrNone("u64le", "a", { hi: 0xffff_ffff, lo: 0xffff_ffff }, zero)],
     ],
     ["a sentinel beside names", [{ ...enum8("role", ["a", "b"], zero), none: 255 }]],
-    [
-      "an optional part in another",
-      [
-        flag("has", () => true),
-        optional(
-          "outer",
-          "has",
-          zero,
-          count,
-          flag("has_inner", () => true),
-          optional("inner", "has_inner", zero, text("word", "count", word)),
-        ),
-      ],
-    ],
     ["a key of text", [count, repeatKeyed("map", "count", "key", empty, text("key", 2, word))]],
     ["a key of an integer", [count, repeatKeyed("map", "count", "key", empty, u64le("key", zero))]],
     [
-      "a key of bytes in a group",
-      [
-        count,
-        repeatKeyed(
-          "map",
-          "count",
-          "id.raw",
-          empty,
-          group(
-            "id",
-            bytes("raw", 2, () => new Uint8Array(2)),
-          ),
-        ),
-      ],
-    ],
-    [
-      "an optional part beside a key",
-      [
-        count,
-        repeatKeyed(
-          "map",
-          "count",
-          "key",
-          empty,
-          u8("key", zero),
-          flag("has", () => false),
-          optional("value", "has", zero, u8("a", zero)),
-        ),
-      ],
+      "a key in a group",
+      [count, repeatKeyed("map", "count", "id.raw", empty, group("id", u8("raw", zero)))],
     ],
     [
       "two repeats of nodes side by side",
@@ -125,11 +69,10 @@ describe("rejects a layout, with the path of the wrong field, for", () => {
   test.each<[string, readonly AnyField[], string]>([
     ["no fields", [], "the layout: it needs at least one field"],
     ["an empty group", [group("a", group("b"))], "a.b: it needs at least one field"],
-    ["elements without fields", [repeat("a", 2, empty)], "a[]: it needs at least one field"],
     [
-      "an empty part",
-      [flag("has", () => true), optional("a", "has", zero)],
-      "a: it needs at least one field",
+      "elements without fields",
+      [count, repeat("a", "count", empty)],
+      "a[]: it needs at least one field",
     ],
     ["an empty name", [u8("", zero)], "the layout: field 0, counted from 0, has an empty name"],
     [
@@ -199,33 +142,9 @@ describe("rejects a layout, with the path of the wrong field, for", () => {
       'r: its count is "count"; expected the name of an earlier integer',
     ],
     [
-      "a count inside elements of another repeat",
-      [repeat("o", 1, empty, count), repeat("r", "o.count", empty, item)],
-      'r: its count is "o.count"; expected the name of an earlier integer',
-    ],
-    [
-      "a count in an optional part",
-      [
-        flag("has", () => true),
-        optional("o", "has", zero, count),
-        repeat("r", "o.count", empty, item),
-      ],
-      'r: its count is "o.count"; expected the name of an earlier integer',
-    ],
-    [
       "a count that may be missing",
       [integerOrNone("u8", "n", 255, zero), repeat("r", "n", empty, item)],
       'r: its count is "n", which may be none; expected an integer that always has a value',
-    ],
-    [
-      "a fixed count of 0",
-      [repeat("r", 0, empty, item)],
-      "r: its count is 0; expected a positive integer or a field name",
-    ],
-    [
-      "a count that is a fraction",
-      [repeat("r", 1.5, empty, item)],
-      "r: its count is 1.5; expected a positive integer or a field name",
     ],
     [
       "a negative length",
@@ -236,47 +155,6 @@ describe("rejects a layout, with the path of the wrong field, for", () => {
       "a length that names no field",
       [count, repeat("r", "count", empty, item, utf8("t", "len", word))],
       'r[].t: its length is "len"; expected the name of an earlier integer',
-    ],
-    [
-      "a length held by a bytes field",
-      [bytes("len", 1, () => new Uint8Array(1)), bytes("b", "len", () => new Uint8Array())],
-      'b: its length is "len"; expected the name of an earlier integer',
-    ],
-    [
-      "a flag that names no field",
-      [optional("o", "has", zero, item)],
-      'o: its flag is "has"; expected the name of an earlier integer',
-    ],
-    [
-      "a flag inside its own part",
-      [
-        optional(
-          "o",
-          "has",
-          zero,
-          flag("has", () => true),
-        ),
-      ],
-      'o: its flag is "has"; expected the name of an earlier integer',
-    ],
-    [
-      "elements without bytes",
-      [u8("count", zero), u8("len", zero), repeat("r", "count", empty, text("t", "len", word))],
-      "r: its elements may be empty, so the size of a dump doesn't bound their count",
-    ],
-    [
-      "elements with nothing but an optional part",
-      [
-        count,
-        flag("has", () => true),
-        repeat("r", "count", empty, optional("o", "has", zero, item)),
-      ],
-      "r: its elements may be empty, so the size of a dump doesn't bound their count",
-    ],
-    [
-      "elements with nothing but a repeat",
-      [count, repeat("r", "count", empty, repeat("s", "count", empty, item))],
-      "r: its elements may be empty, so the size of a dump doesn't bound their count",
     ],
     ["no names", [enum8("e", [], zero)], "e: it has 0 names; u8 allows 1 to 256"],
     [
@@ -312,32 +190,17 @@ describe("rejects a layout, with the path of the wrong field, for", () => {
     [
       "a key that names no field",
       [count, repeatKeyed("m", "count", "key", empty, item)],
-      'm: its key is "key"; expected a text, bytes or integer field of its elements',
+      'm: its key is "key"; expected a text or integer field of its elements',
     ],
     [
       "a binary64 as key",
       [count, repeatKeyed("m", "count", "key", empty, f64le("key", zero))],
-      'm: its key is "key"; expected a text, bytes or integer field of its elements',
-    ],
-    [
-      "a key in an optional part",
-      [
-        count,
-        repeatKeyed(
-          "m",
-          "count",
-          "o.key",
-          empty,
-          flag("has", () => true),
-          optional("o", "has", zero, u8("key", zero)),
-        ),
-      ],
-      'm: its key is "o.key"; expected a text, bytes or integer field of its elements',
+      'm: its key is "key"; expected a text or integer field of its elements',
     ],
     [
       "a key outside of the elements",
       [count, repeatKeyed("m", "count", "count", empty, item)],
-      'm: its key is "count"; expected a text, bytes or integer field of its elements',
+      'm: its key is "count"; expected a text or integer field of its elements',
     ],
     [
       "a repeat in elements with a key",
@@ -349,7 +212,7 @@ describe("rejects a layout, with the path of the wrong field, for", () => {
           "a",
           empty,
           item,
-          group("g", repeat("r", 2, empty, u16le("b", zero))),
+          group("g", count, repeat("r", "count", empty, u16le("b", zero))),
         ),
       ],
       "m[].g.r: a repeat can't be inside m, whose elements have a key",

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { encode } from "../../../src/dumps/layout/encode.ts";
 import {
-  f64be,
+  f64le,
   i64be,
   type Layout,
   repeat,
@@ -39,9 +39,10 @@ const nameOf = ({ id }: Row): string =>
 function layoutOf(prefix: string): Layout<boolean> {
   const name = numberedText(prefix, own, (row) => nameOf(row).replace("PREFIX", prefix));
   return [
+    u32le("count", () => TEXTS.length),
     repeat(
       "rows",
-      TEXTS.length,
+      "count",
       (isKnown) => {
         const row: Row = { isKnown, id: 0 };
         const ids = TEXTS.map((_, id) => id);
@@ -58,7 +59,7 @@ function layoutOf(prefix: string): Layout<boolean> {
       u32le("number", turned),
       u64le("wide", turned),
       i64be("reversed", turned),
-      f64be("float", turned),
+      f64le("float", turned),
       u32le("asked", ({ id }) => id),
       u32le("length", lengthOfNumbered(name)),
       text("name", "length", name),

@@ -4,7 +4,6 @@ import type { U64 } from "../../../src/base/u64.ts";
 import { encode } from "../../../src/dumps/layout/encode.ts";
 import { FieldMap } from "../../../src/dumps/layout/field_map.ts";
 import {
-  f64be,
   f64le,
   i8,
   i16be,
@@ -23,7 +22,7 @@ import {
   u64le,
 } from "../../../src/dumps/layout/layout.ts";
 import { bigEndian } from "../../../src/dumps/layout/layout_bugs.ts";
-import { fitsInteger, isIntegerType } from "../../../src/dumps/layout/numbers.ts";
+import { isIntegerType } from "../../../src/dumps/layout/numbers.ts";
 import { fieldsOf } from "../../support/fields.ts";
 
 const INTEGERS = {
@@ -77,44 +76,21 @@ describe("writes and reads an integer:", () => {
       value: (of: number | U64) => number | U64,
     ) => Layout<number | U64>[number];
     expect(encoded(field, value)).toEqual([bytes, decoded]);
-    expect(fitsInteger(type, value)).toBe(true);
   });
 });
 
-describe("knows which integers don't fit their type:", () => {
-  test.each<[keyof typeof INTEGERS, number | U64]>([
-    ["u8", -1],
-    ["u8", 256],
-    ["i8", 128],
-    ["i8", -129],
-    ["u16be", 0x1_0000],
-    ["i32le", 2 ** 31],
-    ["i32le", -(2 ** 31) - 1],
-    ["u64le", -1],
-    ["u64le", 2 ** 53],
-    ["i64le", -(2 ** 53)],
-    ["u32le", 0.5],
-    ["u32le", Number.NaN],
-    ["u32le", { hi: 0, lo: 1 }],
-    ["u64le", { hi: -1, lo: 0 }],
-    ["u64le", { hi: 0, lo: 2 ** 32 }],
-  ])("%s %j", (type, value) => {
-    expect(fitsInteger(type, value)).toBe(false);
-  });
-
-  test("only the names of integer types count as such", () => {
-    expect(["u8", "i64be", "f64le", "bytes", "toString"].map(isIntegerType)).toEqual([
-      true,
-      true,
-      false,
-      false,
-      false,
-    ]);
-  });
+test("only the names of integer types count as such", () => {
+  expect(["u8", "i64be", "f64le", "bytes", "toString"].map(isIntegerType)).toEqual([
+    true,
+    true,
+    false,
+    false,
+    false,
+  ]);
 });
 
 describe("writes a binary64 bit for bit, and shows its exact value:", () => {
-  test.each<[string, number | U64, string, string]>([
+  test.each<[string, number, string, string]>([
     ["zero", 0, "0000000000000000", "0"],
     ["minus zero", -0, "8000000000000000", "-0"],
     ["a whole number", 1, "3ff0000000000000", "1"],
@@ -125,20 +101,10 @@ describe("writes a binary64 bit for bit, and shows its exact value:", () => {
     ["infinity", Infinity, "7ff0000000000000", "Infinity"],
     ["minus infinity", -Infinity, "fff0000000000000", "-Infinity"],
     ["a NaN", Number.NaN, "7ff8000000000000", "NaN (0x7ff8000000000000)"],
-    ["a NaN of -0 / 0", -0 / 0, "7ff8000000000000", "NaN (0x7ff8000000000000)"],
-    [
-      "a NaN with payload",
-      { hi: 0xfff0_0000, lo: 7 },
-      "fff0000000000007",
-      "NaN (0xfff0000000000007)",
-    ],
-    ["bits of a number", { hi: 0x4000_0000, lo: 0 }, "4000000000000000", "2"],
   ])("%s", (_, value, bytes, decoded) => {
-    expect(encoded(f64be, value)).toEqual([bytes, decoded]);
     const reversed = (bytes.match(/../g) ?? []).reverse().join("");
     expect(encoded(f64le, value)).toEqual([reversed, decoded]);
-    if (typeof value === "number")
-      expect(Object.is(Number(decoded.split(" ")[0]), value)).toBe(true);
+    expect(Object.is(Number(decoded.split(" ")[0]), value)).toBe(true);
   });
 });
 

@@ -5,22 +5,16 @@ import { encode } from "../../../src/dumps/layout/encode.ts";
 import { FieldMap } from "../../../src/dumps/layout/field_map.ts";
 import { dumpParseError } from "../../../src/dumps/layout/fields.ts";
 import {
-  editLayout,
-  enum8,
-  flag,
   group,
-  i8,
   i16le,
   i32be,
   i64le,
   integerOrNone,
   type Layout,
-  optional,
   repeat,
   repeatNodes,
   text,
   u8,
-  u16le,
   u64le,
 } from "../../../src/dumps/layout/layout.ts";
 import { compareKeys } from "../../../src/dumps/layout/value.ts";
@@ -35,7 +29,6 @@ function read<T>(layout: Layout<T>, value: T) {
 
 interface Node {
   readonly vote: number | null;
-  readonly snapshot: { readonly index: number; readonly term: number } | null;
 }
 
 const layout: Layout<readonly Node[]> = [
@@ -45,78 +38,9 @@ const layout: Layout<readonly Node[]> = [
     "count",
     (nodes) => nodes,
     integerOrNone("i64le", "vote", -1, ({ vote }: Node) => vote, "the candidate voted for"),
-    flag("has_snapshot", ({ snapshot }: Node) => snapshot !== null),
-    optional(
-      "snapshot",
-      "has_snapshot",
-      ({ snapshot }: Node) => snapshot,
-      u16le("index", ({ index }) => index),
-      u8("term", ({ term }) => term),
-    ),
   ),
 ];
 const map = new FieldMap(layout);
-
-describe("an optional part", () => {
-  test("exists if its flag is 1", () => {
-    expect(
-      read(layout, [
-        { vote: 2, snapshot: { index: 7, term: 1 } },
-        { vote: null, snapshot: null },
-      ]),
-    ).toEqual([
-      ["count", 2],
-      ["nodes[0].vote", "2"],
-      ["nodes[0].has_snapshot", "present (1)"],
-      ["nodes[0].snapshot.index", 7],
-      ["nodes[0].snapshot.term", 1],
-      ["nodes[1].vote", "none (-1)"],
-      ["nodes[1].has_snapshot", "absent (0)"],
-    ]);
-  });
-
-  test("is recorded in each of its leaf fields", () => {
-    expect(map.leaves.map(({ kind, optional: part }) => [kind, part])).toEqual([
-      ["count", null],
-      ["nodes[].vote", null],
-      ["nodes[].has_snapshot", null],
-      ["nodes[].snapshot.index", "nodes[].snapshot"],
-      ["nodes[].snapshot.term", "nodes[].snapshot"],
-    ]);
-  });
-
-  test("is read back from any dump", async () => {
-    const nodes = fc.array(
-      fc.record<Node>({
-        vote: fc.option(fc.nat()),
-        snapshot: fc.option(fc.record({ index: fc.nat(0xffff), term: fc.nat(255) })),
-      }),
-      { maxLength: 20 },
-    );
-    await fc.assert(
-      fc.property(nodes, (value) => {
-        expect(read(layout, value)).toEqual([
-          ["count", value.length],
-          ...value.flatMap(({ vote, snapshot }, i) => [
-            [`nodes[${i}].vote`, vote === null ? "none (-1)" : String(vote)],
-            [`nodes[${i}].has_snapshot`, snapshot ? "present (1)" : "absent (0)"],
-            ...(snapshot
-              ? Object.entries(snapshot).map(([name, of]) => [`nodes[${i}].snapshot.${name}`, of])
-              : []),
-          ]),
-        ]);
-      }),
-    );
-  });
-
-  test("can be edited by known bugs", () => {
-    const without = editLayout(layout, (field, kind) =>
-      kind === "nodes[].snapshot.term" ? [] : [field],
-    );
-    const value = [{ vote: 0, snapshot: { index: 7, term: 1 } }];
-    expect(read(without, value).at(-1)).toEqual(["nodes[0].snapshot.index", 7]);
-  });
-});
 
 describe("a null integer", () => {
   test.each<
@@ -146,71 +70,8 @@ describe("a null integer", () => {
   });
 });
 
-interface Grid {
-  readonly width: number;
-  readonly rows: readonly (readonly number[])[];
-  readonly name: string;
-}
-
-const grid: Layout<Grid> = [
-  group<Grid>(
-    "header",
-    group<Grid>(
-      "size",
-      u8("width", ({ width }) => width),
-    ),
-    u8("height", ({ rows }) => rows.length),
-    i16le("name_len", ({ name }) => name.length),
-  ),
-  text("name", "header.name_len", ({ name }: Grid) => name),
-  repeat(
-    "corners",
-    2,
-    () => [8, 9],
-    u8("at", (at: number) => at),
-  ),
-  repeat(
-    "rows",
-    "header.height",
-    ({ rows }: Grid) => rows,
-    enum8("even", ["no", "yes"], (row: readonly number[]) => (row.length + 1) % 2),
-    repeat(
-      "cells",
-      "header.size.width",
-      (row: readonly number[]) => row,
-      i8("value", (value: number) => value),
-    ),
-  ),
-];
-
 describe("a count or a length", () => {
-  test("is fixed, or held by a field in an earlier group or a surrounding element", () => {
-    expect(
-      read(grid, {
-        width: 2,
-        rows: [
-          [1, 2],
-          [-3, -4],
-        ],
-        name: "ab",
-      }),
-    ).toEqual([
-      ["header.size.width", 2],
-      ["header.height", 2],
-      ["header.name_len", 2],
-      ["name", "ab"],
-      ["corners[0].at", 8],
-      ["corners[1].at", 9],
-      ["rows[0].even", "yes (1)"],
-      ["rows[0].cells[0].value", 1],
-      ["rows[0].cells[1].value", 2],
-      ["rows[1].even", "yes (1)"],
-      ["rows[1].cells[0].value", -3],
-      ["rows[1].cells[1].value", -4],
-    ]);
-  });
-
-  test("is held by the nearest field of that name", () => {
+  test("is held by the sibling of that name", () => {
     const nested: Layout<readonly string[][]> = [
       u8("n", (all: readonly string[][]) => all.length),
       repeat(
@@ -267,37 +128,11 @@ describe("a count or a length", () => {
       ],
     ],
     [
-      "inside a repeat",
-      [
-        repeat(
-          "items",
-          1,
-          () => [0],
-          u8("n", () => 1),
-        ),
-        text("word", "items.n", () => "a"),
-      ],
-    ],
-    [
-      "inside an optional part",
-      [
-        flag("has", () => true),
-        optional(
-          "part",
-          "has",
-          () => 0,
-          u8("n", () => 1),
-        ),
-        text("word", "part.n", () => "a"),
-      ],
-    ],
-    [
-      "hidden by a nearer field of the same name",
+      "outside the group",
       [
         u8("n", () => 1),
         group(
           "g",
-          text("n", 1, () => "a"),
           text("word", "n", () => "a"),
         ),
       ],
@@ -309,25 +144,14 @@ describe("a count or a length", () => {
 
 describe("says why a dump can't be read:", () => {
   test.each([
+    ["a field that is cut off", layout, "01 0700", "nodes[].vote at byte 1 overruns the dump"],
+    ["extra bytes", layout, "00 070001", "the dump has 4 bytes, but its fields end at 1"],
     [
-      "a flag of 2",
-      layout,
-      "01 0000000000000000 02",
-      "the flag for nodes[].snapshot at byte 10 is 2, not 0 or 1",
+      "a negative length",
+      [i16le("len", () => 0), text("name", "len", () => "")],
+      "ffff",
+      "name at byte 2 has -1 bytes",
     ],
-    [
-      "a part that is cut off",
-      layout,
-      "01 0000000000000000 01 0700",
-      "nodes[].snapshot.term at byte 12 overruns the dump",
-    ],
-    [
-      "a part whose flag is 0",
-      layout,
-      "01 0000000000000000 00 070001",
-      "the dump has 13 bytes, but its fields end at 10",
-    ],
-    ["a negative length", grid, "00 00 ffff", "name at byte 4 has -1 bytes"],
   ])("%s", (_, of, digits, message) => {
     const bytes = digits.replaceAll(" ", "").match(/../g) ?? [];
     const dump = Uint8Array.from(bytes, (byte) => Number.parseInt(byte, 16));

@@ -1,14 +1,11 @@
 import { expect, test } from "vitest";
 import { encode } from "../../../src/dumps/layout/encode.ts";
 import {
-  bytes,
-  f64be,
-  flag,
+  f64le,
   group,
   i64be,
   type Layout,
   magic,
-  optional,
   repeat,
   text,
   u8,
@@ -22,7 +19,6 @@ import { simulate } from "../../../src/labs/expected.ts";
 import { ring } from "../../support/ring/index.ts";
 
 interface Part {
-  readonly note: number | null;
   readonly marks: readonly number[];
 }
 
@@ -32,7 +28,7 @@ const layout: Layout<readonly Part[]> = [
     "header",
     u64le("large", () => ({ hi: 0xffff_ffff, lo: 0xffff_fffe })),
     i64be("low", () => -2),
-    f64be("ratio", () => -0.5),
+    f64le("ratio", () => -0.5),
   ),
   u8("count", (parts) => parts.length),
   repeat<readonly Part[], Part>(
@@ -46,36 +42,23 @@ const layout: Layout<readonly Part[]> = [
       ({ marks }) => marks,
       u32le("at", (mark: number) => mark),
     ),
-    flag("has_note", ({ note }) => note !== null),
-    optional(
-      "note",
-      "has_note",
-      ({ note }) => note,
-      u8("at", (note: number) => note),
-    ),
-    text("name", 3, () => "a\u00e9\\"),
+    text("name", 3, () => "a\u0080\\"),
     utf8("place", 2, () => "\u00e9"),
-    bytes("seal", 2, () => Uint8Array.of(0xa5, 0)),
   ),
 ];
 
 test("reads a dump into nested values, with exact 64-bit integers and one character per byte", () => {
-  const dump = encode(layout, [
-    { note: 7, marks: [] },
-    { note: null, marks: [1, 0xffff_ffff] },
-  ]);
-  const rest = { name: "a\u00e9\\", place: "\u00e9", seal: "a500" };
+  const dump = encode(layout, [{ marks: [] }, { marks: [1, 0xffff_ffff] }]);
+  const rest = { name: "a\u0080\\", place: "\u00e9" };
   expect(readDumpObject(layout, dump)).toEqual({
     magic: "X1",
     header: { large: 0xffff_ffff_ffff_fffen, low: -2n, ratio: -0.5 },
     count: 2,
     parts: [
-      { mark_count: 0, marks: [], has_note: 1, note: { at: 7 }, ...rest },
+      { mark_count: 0, marks: [], ...rest },
       {
         mark_count: 2,
         marks: [{ at: 1 }, { at: 0xffff_ffff }],
-        has_note: 0,
-        note: null,
         ...rest,
       },
     ],
@@ -91,12 +74,12 @@ test("reads a dump with every kind of field", () => {
   const [scenario] = listedScenarios(ring);
   if (scenario === undefined) throw new Error("no scenario");
   const value = readDumpObject(ring.layout, simulate(instantiateScenario(ring, scenario)));
-  const { header, stations } = value as unknown as {
-    readonly header: { readonly station_count: number };
-    readonly stations: readonly { readonly name: string; readonly seal: string }[];
+  const { station_count, stations } = value as unknown as {
+    readonly station_count: number;
+    readonly stations: readonly { readonly name: string }[];
   };
-  expect(stations).toHaveLength(header.station_count);
-  expect(stations[1]).toMatchObject({ name: "Köln-1", seal: "a501" });
+  expect(stations).toHaveLength(station_count);
+  expect(stations[1]).toMatchObject({ name: "Köln-1", seal: { id: 1 } });
 });
 
 test.each([
@@ -105,6 +88,6 @@ test.each([
   ["a count that is too high", (dump: Uint8Array) => dump.with(26, 9)],
   ["no bytes at all", () => new Uint8Array()],
 ])("doesn't read a dump with %s", (_, damage) => {
-  const dump = encode(layout, [{ note: 7, marks: [] }]);
+  const dump = encode(layout, [{ marks: [] }]);
   expect(readDumpObject(layout, damage(dump))).toBeNull();
 });

@@ -4,24 +4,18 @@ import { hex } from "../../../src/base/hex.ts";
 import { utf8Length } from "../../../src/base/utf8_bytes.ts";
 import { finished } from "../../../src/base/work.ts";
 import { alignFields } from "../../../src/dumps/align/align.ts";
-import { FieldTable } from "../../../src/dumps/align/field_table.ts";
-import { findOrderChanges } from "../../../src/dumps/align/order.ts";
 import { Comparator } from "../../../src/dumps/compare/comparator.ts";
 import { encode } from "../../../src/dumps/layout/encode.ts";
 import { FieldMap } from "../../../src/dumps/layout/field_map.ts";
 import {
-  bytes,
   editLayout,
   f64le,
-  flag,
-  group,
   type IntegerField,
   i32be,
   i32le,
   integerOrNone,
   type Layout,
   magic,
-  optional,
   repeatKeyed,
   repeatNodes,
   u8,
@@ -46,11 +40,10 @@ interface Sensor {
   readonly offset: number;
   readonly value: number;
   readonly peer: number | null;
-  readonly alarm: { readonly since: number; readonly level: number } | null;
-  readonly samples: ReadonlyMap<number, { readonly raw: number; readonly mark: number | null }>;
+  readonly samples: ReadonlyMap<number, number>;
 }
 
-type Sample = readonly [number, { readonly raw: number; readonly mark: number | null }];
+type Sample = readonly [number, number];
 
 const layout: Layout<readonly Sensor[]> = [
   magic("SENSORS1"),
@@ -64,32 +57,14 @@ const layout: Layout<readonly Sensor[]> = [
     i32le("offset", ({ offset }: Sensor) => offset),
     f64le("value", ({ value }: Sensor) => value),
     integerOrNone("u32le", "peer", 0xffff_ffff, ({ peer }: Sensor) => peer),
-    flag("has_alarm", ({ alarm }: Sensor) => alarm !== null),
-    optional(
-      "alarm",
-      "has_alarm",
-      ({ alarm }: Sensor) => alarm,
-      u16le("since", ({ since }) => since),
-      u16le("level", ({ level }) => level),
-    ),
-    group<Sensor>(
-      "samples",
-      u16le("count", ({ samples }) => samples.size),
-    ),
+    u16le("sample_count", ({ samples }: Sensor) => samples.size),
     repeatKeyed(
       "by_time",
-      "samples.count",
+      "sample_count",
       "time",
       ({ samples }: Sensor) => [...samples].sort(([a], [b]) => a - b),
       i32be("time", ([time]: Sample) => time),
-      flag("is_marked", ([, { mark }]: Sample) => mark !== null),
-      optional(
-        "mark",
-        "is_marked",
-        ([, { mark }]: Sample) => mark,
-        u8("by", (by) => by),
-      ),
-      bytes("raw", 3, ([, { raw }]: Sample) => new Uint8Array(3).fill(raw)),
+      u8("raw", ([, raw]: Sample) => raw),
     ),
   ),
 ];
@@ -100,29 +75,24 @@ const quiet: Sensor = {
   offset: -1,
   value: 0.1,
   peer: null,
-  alarm: null,
   samples: new Map([
-    [-2, { raw: 1, mark: null }],
-    [256, { raw: 2, mark: 9 }],
+    [-2, 1],
+    [256, 2],
   ]),
 };
-const loud: Sensor = { ...quiet, name: "b", offset: 300, alarm: { since: 1, level: 2 } };
-const sensors = [quiet, loud, { ...loud, name: "c", alarm: { since: 3, level: 4 } }];
+const loud: Sensor = { ...quiet, name: "b", offset: 300 };
+const sensors = [quiet, loud, { ...loud, name: "c" }];
 
 const sensor: fc.Arbitrary<Sensor> = fc.record({
   name: fc.string({ unit: "grapheme", maxLength: 20 }),
   offset: fc.integer(),
   value: fc.double(),
   peer: fc.option(fc.nat(5)),
-  alarm: fc.option(fc.record({ since: fc.nat(0xffff), level: fc.nat(0xffff) })),
   samples: fc
-    .uniqueArray(
-      fc.tuple(
-        fc.integer({ min: -5, max: 300 }),
-        fc.record({ raw: fc.nat(255), mark: fc.option(fc.nat(255)) }),
-      ),
-      { selector: ([time]) => time, maxLength: 6 },
-    )
+    .uniqueArray(fc.tuple(fc.integer({ min: -5, max: 300 }), fc.nat(255)), {
+      selector: ([time]) => time,
+      maxLength: 6,
+    })
     .map((samples) => new Map(samples)),
 });
 const anySensors = fc.array(sensor, { minLength: 1, maxLength: 4 });
@@ -139,28 +109,18 @@ function changes(before: readonly Sensor[], after: readonly Sensor[]) {
 
 describe("the changes between two states", () => {
   const samples = new Map([
-    [-2, { raw: 1, mark: 7 }],
-    [1, { raw: 1, mark: null }],
-    [256, { raw: 5, mark: null }],
+    [-2, 1],
+    [1, 1],
+    [256, 5],
   ]);
 
-  test("are listed by field, with the elements' keys and optional parts", () => {
-    expect(
-      changes([quiet], [{ ...quiet, value: -0, alarm: { since: 1, level: 2 }, samples }]),
-    ).toEqual([
+  test("are listed by field, with the elements' keys", () => {
+    expect(changes([quiet], [{ ...quiet, value: -0, samples }])).toEqual([
       ["sensors[0].value", "0.1", "-0"],
-      ["sensors[0].has_alarm", "absent (0)", "present (1)"],
-      ["sensors[0].alarm.since", null, 1],
-      ["sensors[0].alarm.level", null, 2],
-      ["sensors[0].samples.count", 2, 3],
-      ["sensors[0].by_time[-2].is_marked", "absent (0)", "present (1)"],
-      ["sensors[0].by_time[-2].mark.by", null, 7],
+      ["sensors[0].sample_count", 2, 3],
       ["sensors[0].by_time[1].time", null, 1],
-      ["sensors[0].by_time[1].is_marked", null, "absent (0)"],
-      ["sensors[0].by_time[1].raw", null, "010101"],
-      ["sensors[0].by_time[256].is_marked", "present (1)", "absent (0)"],
-      ["sensors[0].by_time[256].mark.by", 9, null],
-      ["sensors[0].by_time[256].raw", "020202", "050505"],
+      ["sensors[0].by_time[1].raw", null, 1],
+      ["sensors[0].by_time[256].raw", 2, 5],
     ]);
   });
 
@@ -182,32 +142,12 @@ describe("an alignment", () => {
       here === kind ? [withType(field as IntegerField<unknown>, type)] : [field],
     );
 
-  test("finds only the fields of an optional part that are really swapped", () => {
-    const swapped = editLayout(layout, (field, kind) =>
-      kind === "sensors[].alarm" && field.kind === "optional"
-        ? [{ ...field, fields: field.fields.toReversed() }]
-        : [field],
-    );
-    const { swaps } = findOrderChanges(
-      finished(FieldTable.of(map, dump)),
-      encode(swapped, sensors),
-    );
-    expect(
-      swaps.map(({ first, second, visibleAt, total }) => [
-        first.kind,
-        second.kind,
-        visibleAt.length,
-        total,
-      ]),
-    ).toEqual([["sensors[].alarm.since", "sensors[].alarm.level", 2, 2]]);
-  });
-
   test("recognises a wider integer and a longer text", () => {
     const aligned = (actual: Uint8Array) =>
       alignmentDocument(finished(alignFields(map, dump, actual)));
-    const wider = aligned(encode(retypedAt("sensors[].samples.count", "u32le"), sensors));
+    const wider = aligned(encode(retypedAt("sensors[].sample_count", "u32le"), sensors));
     expect(wider?.patterns.map(({ kind, edit, count }) => [kind, edit, count])).toEqual([
-      ["sensors[].samples.count", "widened", 3],
+      ["sensors[].sample_count", "widened", 3],
     ]);
     const renamed = sensors.map((of, i) => (i === 0 ? { ...of, name: "f€ür" } : of));
     const longer = aligned(encode(layout, renamed));

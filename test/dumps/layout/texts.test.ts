@@ -5,73 +5,29 @@ import { utf8Length } from "../../../src/base/utf8_bytes.ts";
 import { annotate } from "../../../src/dumps/layout/annotate.ts";
 import { encode } from "../../../src/dumps/layout/encode.ts";
 import { FieldMap } from "../../../src/dumps/layout/field_map.ts";
-import { bytes, type Layout, text, u8, u16be, utf8 } from "../../../src/dumps/layout/layout.ts";
+import { type Layout, text, u8, utf8 } from "../../../src/dumps/layout/layout.ts";
 import { utf8Text } from "../../../src/dumps/layout/value.ts";
 import { fieldsOf } from "../../support/fields.ts";
 
-interface Note {
-  readonly id: Uint8Array;
-  readonly title: string;
-  readonly body: Uint8Array;
-}
-
-const layout: Layout<Note> = [
-  bytes("id", 4, ({ id }: Note) => id),
-  u8("title_len", ({ title }: Note) => utf8Length(title)),
-  utf8("title", "title_len", ({ title }: Note) => title),
-  u16be("body_len", ({ body }: Note) => body.length),
-  bytes("body", "body_len", ({ body }: Note) => body),
+const layout: Layout<string> = [
+  u8("title_len", utf8Length),
+  utf8("title", "title_len", (title: string) => title),
 ];
 const map = new FieldMap(layout);
-const note: Note = { id: Uint8Array.of(0, 1, 0xfe, 0xff), title: "für \0", body: new Uint8Array() };
 
-describe("bytes and UTF-8 strings", () => {
+describe("UTF-8 strings", () => {
   test("are written with their lengths in bytes, and read back", () => {
-    expect(fieldsOf(map, encode(layout, note))).toEqual([
-      [0, "0001feff", "id", "0001feff"],
-      [4, "06", "title_len", 6],
-      [5, "66c3bc722000", "title", "für \\x00"],
-      [11, "0000", "body_len", 0],
-      [13, "", "body", ""],
+    expect(fieldsOf(map, encode(layout, "für \0"))).toEqual([
+      [0, "06", "title_len", 6],
+      [1, "66c3bc722000", "title", "für \\x00"],
     ]);
   });
 
-  test("have their own field types, and a fixed size or a length field", () => {
-    expect(map.leaves.map(({ type, size, sizeFrom }) => [type, size, sizeFrom])).toEqual([
-      ["hex", 4, null],
-      ["u8", 1, null],
-      ["utf8", null, "title_len"],
-      ["u16be", 2, null],
-      ["hex", null, "body_len"],
+  test("are listed as quoted text", () => {
+    expect([...annotate(map, encode(layout, "für \0"))]).toEqual([
+      "0x00  06                       title_len = 6\n",
+      '0x01  66 c3 bc 72 20 00        title = "für \\\\x00"\n',
     ]);
-  });
-
-  test("are read back from any dump", async () => {
-    const notes = fc.record<Note>({
-      id: fc.uint8Array({ minLength: 4, maxLength: 4 }),
-      title: fc.string({ unit: "binary", maxLength: 40 }),
-      body: fc.uint8Array({ maxLength: 300 }),
-    });
-    await fc.assert(
-      fc.property(notes, (value) => {
-        const fields = fieldsOf(map, encode(layout, value));
-        expect(fields.map(([, digits]) => digits).join("")).toBe(hex(encode(layout, value)));
-        expect(fields[4]?.[3]).toBe(hex(value.body));
-      }),
-    );
-  });
-
-  test("are listed as quoted text or as hex digits", () => {
-    expect([...annotate(map, encode(layout, note))].join("")).toBe(
-      [
-        "0x00  00 01 fe ff              id = 0001feff",
-        "0x04  06                       title_len = 6",
-        '0x05  66 c3 bc 72 20 00        title = "für \\\\x00"',
-        "0x0b  00 00                    body_len = 0",
-        "0x0d                           body =",
-        "",
-      ].join("\n"),
-    );
   });
 });
 

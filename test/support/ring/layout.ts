@@ -1,14 +1,12 @@
 import { utf8Length } from "../../../src/base/utf8_bytes.ts";
 import {
-  bytes,
   enum8,
   f64le,
-  flag,
   group,
   i32le,
   type Layout,
   magic,
-  optional,
+  repeat,
   repeatKeyed,
   repeatNodes,
   u8,
@@ -19,7 +17,7 @@ import { MOODS, type Ring, type Station } from "./ring.ts";
 
 /**
  * A layout defines the encoder, the field map and the table in the documentation. A count or length
- * refers to an earlier field by name. Keys are written in the order you give them, so sort them.
+ * refers to an earlier sibling by name. Keys are written in the order you give them, so sort them.
  */
 
 interface Visit {
@@ -34,29 +32,26 @@ function meanBalance({ stations }: Ring): number {
 }
 
 /**
- * Uses field types that other labs lack: signed and big-endian integers, an optional part, a map
- * with numeric keys, UTF-8, raw bytes and a double.
+ * Uses field types that other labs lack: signed and big-endian integers, UTF-8 and a double. The
+ * optional note is a list of at most one element.
  */
 export const layout: Layout<Ring> = [
   magic("RING"),
-  group<Ring>(
-    "header",
-    u8("station_count", ({ stations }) => stations.length),
-  ),
+  u8("station_count", ({ stations }) => stations.length),
   f64le("mean_balance", meanBalance),
   repeatNodes(
     "stations",
-    "header.station_count",
+    "station_count",
     ({ stations }) => stations,
     enum8<Station>("mood", MOODS, ({ mood }) => mood),
     u8<Station>("name_len", (station) => utf8Length(name(station))),
     utf8<Station>("name", "name_len", name),
     i32le<Station>("balance", ({ balance }) => balance),
-    flag<Station>("has_note", ({ note }) => note !== null),
-    optional<Station, number>(
+    u8<Station>("has_note", ({ note }) => (note === null ? 0 : 1)),
+    repeat<Station, number>(
       "note",
       "has_note",
-      ({ note }) => note,
+      ({ note }) => (note === null ? [] : [note]),
       u16be("sent", (sent) => sent),
     ),
     u16be<Station>("visits_len", ({ visits }) => visits.size),
@@ -68,6 +63,10 @@ export const layout: Layout<Ring> = [
       u16be("lap", ({ lap }) => lap, "in ascending order"),
       u8("times", ({ times }) => times),
     ),
-    bytes<Station>("seal", 2, ({ id }) => Uint8Array.of(0xa5, id)),
+    group<Station>(
+      "seal",
+      u8("mark", () => 0xa5),
+      u8("id", ({ id }) => id),
+    ),
   ),
 ];
