@@ -127,3 +127,8 @@ export function mixHash(hash: number, bytes: Uint8Array): number {
 export function withLf(bytes: Uint8Array): Uint8Array {
   return bytes.filter((byte, i) => byte !== 0x0d || bytes[i + 1] !== 0x0a);
 }
+
+/** Whether all bytes are printable ASCII. */
+export function isPrintableAscii(bytes: Uint8Array): boolean {
+  return bytes.every((byte) => byte >= 0x20 && byte < 0x7f);
+}

@@ -22,6 +22,7 @@ import type { Matches } from "../dump/budget.ts";
 import { dumpOfHypothesis, runHypothesis } from "../dump/hypothesis_dump.ts";
 import type { SingleCauses } from "../dump/single_causes.ts";
 import type { Hypothesis } from "../hypotheses/hypotheses.ts";
+import { isEncodingChange } from "../hypotheses/mutation_runs.ts";
 import {
   directoryPath,
   indexPath,
@@ -64,13 +65,9 @@ export async function lookUpKind(
 ): Promise<"state" | "encoding" | null> {
   const causes = await readCauses(scenario, sha256, runContext);
   if (causes === null) return null;
-  if (causes.hypotheses.every(changesEncoding)) return "encoding";
+  if (causes.hypotheses.every(({ part }) => isEncodingChange(part))) return "encoding";
   // If both kinds fit, return null so that the caller runs the full check.
-  return causes.hypotheses.some(changesEncoding) ? null : "state";
-}
-
-function changesEncoding({ part }: Hypothesis): boolean {
-  return part.of === "encoding" || part.of === "layout";
+  return causes.hypotheses.some(({ part }) => isEncodingChange(part)) ? null : "state";
 }
 
 /**
@@ -176,7 +173,7 @@ async function isRefuted(
 ): Promise<boolean> {
   let budget = Math.min(workBudgetOf(runContext), LIMITS.changed_work);
   for (const hypothesis of hypotheses.filter(({ part }) => part.of !== "simulation")) {
-    const { dump, work } = changesEncoding(hypothesis)
+    const { dump, work } = isEncodingChange(hypothesis.part)
       ? await dumpOfHypothesis(
           hypothesis,
           scenario,

@@ -1,3 +1,4 @@
+import { isPrintableAscii, viewOf } from "../../base/bytes.ts";
 import { hex } from "../../base/hex.ts";
 import type { Alignment } from "../../dumps/align/align.ts";
 import type { Comparison } from "../../dumps/compare/comparator.ts";
@@ -177,7 +178,7 @@ function isFarOff(
 ): boolean {
   const { type, names } = leaf;
   if (!isIntegerType(type)) {
-    return !isPrintable(actual) || (fieldCount > 1 && !isOtherNumber(expected, actual));
+    return !isPrintableAscii(actual) || (fieldCount > 1 && !isOtherNumber(expected, actual));
   }
   const [inExpected, inActual] = [expected, actual].map((bytes) =>
     readInteger(type, viewOf(bytes), 0),
@@ -187,10 +188,6 @@ function isFarOff(
   return delta >= MIN_IMPLAUSIBLE_DELTA || delta <= -MIN_IMPLAUSIBLE_DELTA;
 }
 
-function isPrintable(bytes: Uint8Array): boolean {
-  return bytes.every((byte) => byte >= 0x20 && byte < 0x7f);
-}
-
 /** Whether two strings differ only in digits. */
 function isOtherNumber(expected: Uint8Array, actual: Uint8Array): boolean {
   return expected.every((byte, i) => byte === actual[i] || (isDigit(byte) && isDigit(actual[i])));
@@ -198,8 +195,4 @@ function isOtherNumber(expected: Uint8Array, actual: Uint8Array): boolean {
 
 function isDigit(byte: number | undefined): boolean {
   return byte !== undefined && byte >= 0x30 && byte <= 0x39;
-}
-
-function viewOf(bytes: Uint8Array): DataView {
-  return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }

@@ -1,3 +1,4 @@
+import { concatenated } from "../../base/bytes.ts";
 import type { FieldMap, Leaf } from "../../dumps/layout/field_map.ts";
 
 /** Splits a valid dump into its nodes' fields, so that they can be replaced one by one. */
@@ -78,11 +79,7 @@ function memberOf(map: FieldMap, leaf: Leaf): string {
 }
 
 export function replaced(dump: Uint8Array, { start, end, bytes }: DumpEdit): Uint8Array {
-  const changed = new Uint8Array(dump.length - (end - start) + bytes.length);
-  changed.set(dump.subarray(0, start));
-  changed.set(bytes, start);
-  changed.set(dump.subarray(end), start + bytes.length);
-  return changed;
+  return concatenated([dump.subarray(0, start), bytes, dump.subarray(end)]);
 }
 
 /** Builds the edit that copies a node's field from `donor`; none if either dump lacks the field. */

@@ -1,4 +1,4 @@
-import { firstDifference } from "../../base/bytes.ts";
+import { areEqual, firstDifference } from "../../base/bytes.ts";
 import type { FieldMap } from "../../dumps/layout/field_map.ts";
 import { type FieldBytes, fieldsOf } from "../../dumps/layout/fields.ts";
 
@@ -27,9 +27,7 @@ function compareFields(map: FieldMap, a: Uint8Array, b: Uint8Array): PartialMatc
   let first: string | null = null;
   for (const { path, bytes } of fieldsB) {
     const other = expected.get(path);
-    const isEqual =
-      other?.length === bytes.length && firstDifference(other, bytes) === bytes.length;
-    if (isEqual) agreeing++;
+    if (other !== undefined && areEqual(other, bytes)) agreeing++;
     else first ??= path;
   }
   // A field that only one of them has counts as a difference.

@@ -15,9 +15,14 @@ import {
   groupHypotheses,
 } from "../hypotheses/equivalence_classes.ts";
 import { type Hypothesis, hypothesesOf, timerHypotheses } from "../hypotheses/hypotheses.ts";
-import { HIGH_BUDGET_FACTOR, isEncodingChange, scaledLimits } from "../hypotheses/mutation_runs.ts";
+import {
+  HIGH_BUDGET_FACTOR,
+  isEncodingChange,
+  scaledLimits,
+  tryMutationRun,
+} from "../hypotheses/mutation_runs.ts";
 import { UNITS_PER_RUN, workOfCorrectRun } from "../program/reproduction.ts";
-import { findDivergentStep, type ObservedEvents, tryMutationRun } from "./first_divergent_step.ts";
+import { findDivergentStep, type ObservedEvents } from "./first_divergent_step.ts";
 import type { FittedTimers } from "./fit_timers.ts";
 
 /**

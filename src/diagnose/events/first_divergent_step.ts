@@ -1,7 +1,8 @@
 import type { Work, YieldCounter } from "../../base/work.ts";
 import { workOf } from "../../labs/expected.ts";
 import type { Run, Scenario } from "../../labs/lab.ts";
-import { INSTRUMENTED_SLOWDOWN, isRunAborted } from "../../labs/mutations/run.ts";
+import { INSTRUMENTED_SLOWDOWN } from "../../labs/mutations/run.ts";
+import { tryMutationRun } from "../hypotheses/mutation_runs.ts";
 import type { BufferedEvents } from "./buffered_events.ts";
 import { eventRecord } from "./event_lines.ts";
 import { observeAll, UNITS_PER_EVENT } from "./events_of_run.ts";
@@ -14,16 +15,6 @@ export interface ObservedEvents {
   readonly wrong: number;
   /** The step of the first wrong line. It is after `wrong` if that step only lacks events. */
   readonly printed: number;
-}
-
-/** Calls `work`, and returns null if the mutated run crashes or exceeds a limit. */
-export function tryMutationRun<T>(work: () => T): T | null {
-  try {
-    return work();
-  } catch (error) {
-    if (isRunAborted(error)) return null;
-    throw error;
-  }
 }
 
 /**

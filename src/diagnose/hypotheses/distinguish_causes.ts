@@ -4,10 +4,10 @@ import { sha256Hex } from "../../base/sha256.ts";
 import { instantiateScenario, listedScenarios } from "../../labs/define.ts";
 import { simulate } from "../../labs/expected.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
-import { isRunAborted } from "../../labs/mutations/run.ts";
 import { letterOf } from "../../labs/parts/mutation_table.ts";
 import { isKnownToPass, SURVIVES, type SuiteScenario } from "../../labs/parts/suite.ts";
 import type { Hypothesis } from "./hypotheses.ts";
+import { tryMutationRun } from "./mutation_runs.ts";
 
 /**
  * The variants of one candidate cause. Empty for a cause that Assay can't simulate, such as a dump
@@ -127,18 +127,8 @@ async function letterOfRun(
   listed: SuiteScenario,
 ): Promise<string> {
   const start = (options = {}) => hypothesis.start(scenario, options) ?? scenario.start(options);
-  const dump = finalDump({ ...scenario, start });
+  const dump = tryMutationRun(() => simulate({ ...scenario, start }));
   if (dump === null) return UNKNOWN;
   const sha256 = await sha256Hex(dump);
   return sha256 === listed.sha256 ? SURVIVES : letterOf(sha256);
-}
-
-/** Simulates a scenario's dump. Returns null if the run crashes or exceeds a limit. */
-function finalDump(scenario: Scenario): Uint8Array | null {
-  try {
-    return simulate(scenario);
-  } catch (error) {
-    if (isRunAborted(error)) return null;
-    throw error;
-  }
 }

@@ -18,6 +18,7 @@ import {
   type LayoutBugs,
   layoutChangesOf,
 } from "../../labs/mutations/layout_mutations.ts";
+import { isRunAborted } from "../../labs/mutations/run.ts";
 import type { Bug, BugVariant, WrongEncoding } from "../../labs/parts/bug.ts";
 import type { Observer, SendObserver } from "../../labs/parts/events.ts";
 import type { ParameterChange } from "../../labs/parts/parameter_changes.ts";
@@ -410,5 +411,15 @@ class CorruptedRun extends ReencodedRun {
     const made = this.corrupted.get(bytes) ?? this.transportBug.corrupt(bytes);
     this.corrupted.set(bytes, made);
     return made;
+  }
+}
+
+/** Calls `work`, and returns null if the mutated run crashes or exceeds a limit. */
+export function tryMutationRun<T>(work: () => T): T | null {
+  try {
+    return work();
+  } catch (error) {
+    if (isRunAborted(error)) return null;
+    throw error;
   }
 }

@@ -10,6 +10,7 @@
  *    the shorter explanation.
  */
 
+import { areEqualSpans } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
 import type { AlignmentLimits, Change } from "../../trees/edit_script.ts";
@@ -179,19 +180,10 @@ function* countShifted(
     if (counter.shouldYieldAfter(UNITS_PER_FIELD)) yield;
     while (root < roots.length && (roots[root] as FieldRange).last < field) root++;
     const isRoot = root < roots.length && (roots[root] as FieldRange).first <= field;
-    if (!isRoot && !isAtOffset(expected, actual, cursor.offset, cursor.size)) shifted++;
+    const start = cursor.offset;
+    const end = start + cursor.size;
+    if (!isRoot && !areEqualSpans(expected, start, end, actual, start, end)) shifted++;
     field++;
   }
   return shifted;
-}
-
-function isAtOffset(
-  expected: Uint8Array,
-  actual: Uint8Array,
-  offset: number,
-  size: number,
-): boolean {
-  let i = offset;
-  while (i < offset + size && expected[i] === actual[i]) i++;
-  return i === offset + size;
 }

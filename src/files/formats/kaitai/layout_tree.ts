@@ -6,6 +6,7 @@ import {
   type Tree,
   type ValueSink,
 } from "../../../trees/tree.ts";
+import { isByteAligned } from "../../../trees/walk/spans.ts";
 import type { FieldKind } from "./layout/field_kinds.ts";
 import type { LayoutFile } from "./layout/read_layout.ts";
 import type { FieldRange, ParsedDump } from "./walk/parsed_dump.ts";
@@ -115,7 +116,7 @@ export class LayoutTree implements Tree {
       const isStruct = kind.leaf === null;
       // Give up on a structure that shares a byte: its bit order depends on its fields, so they
       // must be compared one by one.
-      if (isStruct && !(this.isByteAligned(row) && other.isByteAligned(row + shift))) return null;
+      if (isStruct && !(isByteAligned(this, row) && isByteAligned(other, row + shift))) return null;
       if (isStruct && fields.next(row) + shift !== others.next(row + shift)) return null;
       const isSame =
         haveSameBytes(fields, row, others, row + shift) &&
@@ -186,10 +187,6 @@ export class LayoutTree implements Tree {
     const elements = fields.skipped.length + hidden.size === 0 ? all : all.filter(isPart);
     if (elements.length > LONG_LIST) this.longLists.set(list, elements);
     return elements;
-  }
-
-  private isByteAligned(node: number): boolean {
-    return Number.isInteger(this.start(node)) && Number.isInteger(this.end(node));
   }
 
   private firstRow(node: number): number {

@@ -167,3 +167,9 @@ export interface LayoutType extends SourceLocation {
   /** Parsed only when an expression needs them, so errors in unused instances do no harm. */
   readonly instances: ReadonlyMap<string, () => LayoutInstance>;
 }
+
+/** Whether a type is of the given kind, or is a switch with a case of that kind. */
+export function mayBe(kind: "bits" | "float", type: FieldType | null): boolean {
+  if (type?.kind !== "switch") return type?.kind === kind;
+  return mayBe(kind, type.other) || type.cases.some(([, caseType]) => mayBe(kind, caseType));
+}

@@ -1,4 +1,4 @@
-import type { FieldType, LayoutField } from "./field_type.ts";
+import { type FieldType, type LayoutField, mayBe } from "./field_type.ts";
 
 type BitsType = Extract<FieldType, { kind: "bits" }>;
 
@@ -35,11 +35,6 @@ export function unusedBitsAfter(field: LayoutField): LayoutField {
 /** Inserts a field for the unused bits after each field that may be a bit field. */
 export function withUnusedBits(fields: readonly LayoutField[]): LayoutField[] {
   return fields.flatMap((field) =>
-    mayBeBits(field.type) ? [field, unusedBitsAfter(field)] : field,
+    mayBe("bits", field.type) ? [field, unusedBitsAfter(field)] : field,
   );
-}
-
-export function mayBeBits(type: FieldType | null): boolean {
-  if (type?.kind !== "switch") return type?.kind === "bits";
-  return mayBeBits(type.other) || type.cases.some(([, caseType]) => mayBeBits(caseType));
 }

@@ -14,6 +14,7 @@ import {
   type FieldType,
   IGNORE_LEFTOVER_KEY,
   type LayoutField,
+  mayBe,
   mayHaveLeftover,
   type ValidRule,
 } from "../layout/field_type.ts";
@@ -116,7 +117,7 @@ function toleranceOf(
   type: FieldType,
 ): { tolerance?: Tolerance } {
   if (node === undefined) return {};
-  if (!mayBeFloat(type))
+  if (!mayBe("float", type))
     refuse(node, `${id} has -assay-tolerance, which only applies to f4 and f8`);
   const text = readYamlString(node, "-assay-tolerance");
   const tolerance = readTolerance(text.split(","));
@@ -125,11 +126,6 @@ function toleranceOf(
     node,
     `-assay-tolerance is ${text}; expected ${TOLERANCE_FORMS}, each at most once`,
   );
-}
-
-function mayBeFloat(type: FieldType | null): boolean {
-  if (type?.kind !== "switch") return type?.kind === "float";
-  return mayBeFloat(type.other) || type.cases.some(([, caseType]) => mayBeFloat(caseType));
 }
 
 function repeatOf(members: Members, place: SourceLocation): FieldRepeat | null {

@@ -1,4 +1,4 @@
-import { areEqual } from "../../../../base/bytes.ts";
+import { areEqual, isPrintableAscii } from "../../../../base/bytes.ts";
 import { hex } from "../../../../base/hex.ts";
 import { ascii } from "../../../../dumps/layout/value.ts";
 import { type DumpExpressions, parseErrorAt } from "../expressions/dump_expressions.ts";
@@ -130,14 +130,10 @@ export class PlainReader {
     this.budget.spend((end - start) >> 3);
     const bytes = this.dump.subarray(start, end);
     if (areEqual(bytes, expected)) return null;
-    const areTexts = isPrintable(bytes) && isPrintable(expected);
+    const areTexts = isPrintableAscii(bytes) && isPrintableAscii(expected);
     const [actual, constant] = [bytes, expected].map((content) =>
       areTexts ? `"${ascii(content)}"` : hex(content),
     );
     return `is ${actual}, expected ${constant} (${field?.file}:${field?.line})`;
   }
-}
-
-function isPrintable(bytes: Uint8Array): boolean {
-  return bytes.every((byte) => byte >= 0x20 && byte < 0x7f);
 }

@@ -17,9 +17,8 @@ import {
 } from "../expressions/dump_expressions.ts";
 import { type LayoutValue, type ParsedStruct, pathIn } from "../expressions/layout_value.ts";
 import type { CountedUnit } from "../expressions/text_units.ts";
-import type { FieldType, LayoutField } from "../layout/field_type.ts";
+import { type FieldType, type LayoutField, mayBe } from "../layout/field_type.ts";
 import type { LayoutFile } from "../layout/read_layout.ts";
-import { mayBeBits } from "../layout/unused_bits.ts";
 import { FIELD_UNITS, ParseBudget } from "./parse_budget.ts";
 import { ParsedField } from "./parsed_field.ts";
 import { PlacedInstances } from "./placed_instances.ts";
@@ -244,7 +243,7 @@ export class DumpWalk {
     const { expressions } = this;
     const { struct, io } = frame;
     const { repeat, id } = field;
-    const areBits = mayBeBits(field.type);
+    const areBits = mayBe("bits", field.type);
     if (frame.wereBits && !areBits) alignToByte(io);
     frame.wereBits = areBits;
     frame.isStored = frame.aside !== null || this.layout.mentioned.has(id);
