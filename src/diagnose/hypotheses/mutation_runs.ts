@@ -164,13 +164,12 @@ export class MutationRuns {
     parts: readonly InjectedChange[],
     scenario: Scenario,
     until: number,
-    options: RunOptions = {},
   ): ReadonlySet<number> | null {
     if (this.mutations === null) return null;
     const effective = this.scenarioOf(parts, scenario);
     const range = { from: 0, until: Math.min(until, effective.steps), includesStart: true };
     const fuel = this.fuelOf(scenario, HIGH_BUDGET_FACTOR);
-    const changed = { ...options, ...changedRules(parts), fuel };
+    const changed = { ...changedRules(parts), fuel };
     return this.mutations.coveredInSteps(effective, mutationNumbers(parts), range, changed);
   }
 

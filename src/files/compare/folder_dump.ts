@@ -26,10 +26,8 @@ export function* joinFolder<File extends { readonly path: string }>(
 export type FolderFiles = ReadonlyMap<string, Uint8Array>;
 
 /** Undoes {@link joinFolder}. Returns null for a dump that it can't have written. */
-export function* splitFolder(
-  dump: Uint8Array,
-  counter = new YieldCounter(),
-): Work<FolderFiles | null> {
+export function* splitFolder(dump: Uint8Array): Work<FolderFiles | null> {
+  const counter = new YieldCounter();
   const files = new Map<string, Uint8Array>();
   let [previous, header] = ["", ""];
   for (let at = 0; at < dump.length; ) {

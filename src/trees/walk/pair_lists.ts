@@ -39,10 +39,10 @@ const MAX_KEYS = 4;
 /** How many elements are sampled to see which members ever agree, and which are unique. */
 const SAMPLE_SIZE = 1000;
 
-export function pairByIndex([expected, actual]: TwoLists, key: string | null = null): ListPairing {
+export function pairByIndex([expected, actual]: TwoLists): ListPairing {
   const partners = new Int32Array(expected.size);
   for (let i = 0; i < expected.size; i++) partners[i] = i < actual.size ? i : -1;
-  return { partners, isMoved: false, isGivenUp: false, key };
+  return { partners, isMoved: false, isGivenUp: false, key: null };
 }
 
 /**

@@ -66,10 +66,8 @@ export class Cursor {
     return isSigned && value >= 2 ** (8 * size - 1) ? value - 2 ** (8 * size) : value;
   }
 
-  float(size: 4 | 8, isLittleEndian = false): number {
+  float(size: 4 | 8): number {
     const at = this.skip(size);
-    return size === 4
-      ? this.view.getFloat32(at, isLittleEndian)
-      : this.view.getFloat64(at, isLittleEndian);
+    return size === 4 ? this.view.getFloat32(at) : this.view.getFloat64(at);
   }
 }

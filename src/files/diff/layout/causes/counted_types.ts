@@ -1,10 +1,9 @@
-import type { LayoutField, LayoutType } from "../../../formats/kaitai/layout/field_type.ts";
+import type { LayoutType } from "../../../formats/kaitai/layout/field_type.ts";
 import type { ParsedDump } from "../../../formats/kaitai/walk/parsed_dump.ts";
 import type { PlainType } from "../../../formats/kaitai/walk/parsed_field.ts";
 
 /** A leaf field of the layout, and how often it occurs in a dump. */
 export interface CountedType {
-  readonly field: LayoutField;
   readonly type: PlainType;
   readonly within: LayoutType;
   count: number;
@@ -20,7 +19,7 @@ export function countTypes(fields: ParsedDump): CountedType[] {
     if (field === null || outer === null || "fields" in type || count === 0 || kind.isSkipped)
       continue;
     const within = outer.type as LayoutType;
-    const known = types.get(type) ?? { field, type, within, count: 0, kinds: [] };
+    const known = types.get(type) ?? { type, within, count: 0, kinds: [] };
     known.count += count;
     known.kinds.push(path);
     types.set(type, known);
