@@ -1,3 +1,4 @@
+import { areEqualSpans } from "../../base/bytes.ts";
 import type { FieldCursor, FieldMap, Leaf } from "../../dumps/layout/field_map.ts";
 import { compareKeys, decodeValue, type FieldValue } from "../../dumps/layout/value.ts";
 import type { DigestPart } from "../lab.ts";
@@ -148,16 +149,12 @@ class RecordReader {
     return leaf.index - otherLeaf.index;
   }
 
-  /** Compares the bytes of a field with those of another reader's field. */
-  compareBytes(place: number, other: RecordReader, otherPlace: number): number {
-    const [from, otherFrom] = [this.offsets[place] as number, other.offsets[otherPlace] as number];
-    const [size, otherSize] = [this.sizes[place] as number, other.sizes[otherPlace] as number];
-    const shorter = Math.min(size, otherSize);
-    for (let i = 0; i < shorter; i++) {
-      const difference = (this.dump[from + i] as number) - (other.dump[otherFrom + i] as number);
-      if (difference !== 0) return difference;
-    }
-    return size - otherSize;
+  /** Whether a field has the same bytes in another reader's record of the same kind. */
+  hasSameBytes(place: number, other: RecordReader): boolean {
+    const [from, otherFrom] = [this.offsets[place] as number, other.offsets[place] as number];
+    const end = from + (this.sizes[place] as number);
+    const otherEnd = otherFrom + (other.sizes[place] as number);
+    return areEqualSpans(this.dump, from, end, other.dump, otherFrom, otherEnd);
   }
 }
 
@@ -170,20 +167,9 @@ function merge(
     const order = orderOf(before, after);
     const isBefore = order <= 0;
     const isAfter = order >= 0;
-    const oldLeaves = isBefore ? before.leaves : [];
-    const newLeaves = isAfter ? after.leaves : [];
-    // Pair the fields by layout position, since either side may lack an optional field.
-    for (let i = 0, j = 0; i < oldLeaves.length || j < newLeaves.length; ) {
-      const [oldLeaf, newLeaf] = [oldLeaves[i], newLeaves[j]];
-      const isInOld =
-        oldLeaf !== undefined && (newLeaf === undefined || oldLeaf.index <= newLeaf.index);
-      const isInNew =
-        newLeaf !== undefined && (oldLeaf === undefined || newLeaf.index <= oldLeaf.index);
-      if (!isInOld || !isInNew || before.compareBytes(i, after, j) !== 0) {
-        onChange(isInOld ? before.fieldAt(i) : null, isInNew ? after.fieldAt(j) : null);
-      }
-      if (isInOld) i++;
-      if (isInNew) j++;
+    for (let i = 0; i < (isBefore ? before : after).leaves.length; i++) {
+      if (order === 0 && before.hasSameBytes(i, after)) continue;
+      onChange(isBefore ? before.fieldAt(i) : null, isAfter ? after.fieldAt(i) : null);
     }
     if (isBefore) before.next();
     if (isAfter) after.next();
