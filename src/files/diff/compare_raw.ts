@@ -20,7 +20,6 @@ import { findDigestLines, findDigests } from "./raw/digests.ts";
 import { findMovedBytes } from "./raw/moved_bytes.ts";
 import type { DigestPair, RawObservation } from "./raw/observation.ts";
 import { observeRaw } from "./raw/observe_raw.ts";
-import { findRecurringBytes } from "./raw/recurring_bytes.ts";
 import { recogniseFiles } from "./recognise_files.ts";
 
 /** The number of bytes around the difference that a report shows. */
@@ -117,11 +116,6 @@ export async function compareRaw(
     alignment: skipped === null ? await runInSlices(aligning, runContext) : { skipped },
     changes: changes ?? null,
     moved: mayBeMoved ? findMovedBytes(expected, actual, { prefix, suffix }) : null,
-    // An excerpt can't show that a pattern holds for the whole file.
-    recurring:
-      text === null && settings.start === undefined
-        ? findRecurringBytes(expected, actual, ends)
-        : null,
     observation,
     ...(!areTexts && { differing_runs: countDifferingRuns(expectedBytes, actualBytes) }),
     text,

@@ -90,7 +90,7 @@ export function reportOfFiles(
       ...(findings.layout?.isShifted && { is_shifted: true as const }),
       is_misfit: isMisnamed(parseResults?.[0].unread ?? null, first),
       notes: [
-        ...(binary ? binaryNotes(binary) : [...formatNotes(text), ...recurringNotes(findings)]),
+        ...(binary ? binaryNotes(binary) : formatNotes(text)),
         ...doubts.map(describeNote),
         ...(findings.layout ? layoutNotes(findings.layout, expected, actual) : []),
       ],
@@ -130,21 +130,6 @@ function extraDocument({ comparison, layout }: FilesFindings): { finding?: strin
         ? `${path} is ${NOT_EXPECTED}`
         : `${count} elements are ${NOT_EXPECTED}; the first is ${path}`,
   };
-}
-
-/** Notes that the differences recur at a fixed stride, unless the bytes were only moved. */
-function recurringNotes({ recurring, moved, ignored }: FilesFindings): string[] {
-  if (recurring == null || moved !== null) return [];
-  const { offset, size, distance, places, isUnbroken } = recurring;
-  const bytes = size === 1 ? `byte ${offset}` : `bytes ${offset} to ${offset + size - 1}`;
-  const fact =
-    size === 1 && isUnbroken
-      ? `all ${places} differences are exactly ${distance} bytes apart`
-      : `all differences are in ${bytes}, or a multiple of ${distance} bytes later`;
-  const except = ignored.length > 0 ? "except for ignored bytes, " : "";
-  return [
-    `${except}${fact}: probably one field in records of ${distance} bytes (or a divisor of ${distance})`,
-  ];
 }
 
 function elementsOf(
