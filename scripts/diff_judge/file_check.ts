@@ -172,7 +172,7 @@ function checkFindings(
   pair: DumpPair,
   checker: StatementChecker,
 ): void {
-  const { cause = null, keyed, counted = null, widths = null } = layout ?? {};
+  const { cause = null, keyed, widths = null } = layout ?? {};
   // Don't check these causes with `--ignore`, which may hide padding or moved elements.
   const areHidden = pair.ignored.length > 0 && /^(padding|element-order)$/.test(cause?.kind ?? "");
   if (cause !== null && !areHidden) {
@@ -203,17 +203,15 @@ function checkFindings(
   for (const edit of edits) {
     checker.check(`edit: ${edit.detail.what}`, isAtSite(edit, expected, edits), edit);
   }
-  const read = counted === null ? actual : readValues(pair.layout, pair.files[1], counted.unit);
-  checker.check("counted lengths", counted === null || read.failedPath === null, counted?.unit);
   for (const difference of keyed?.differences ?? []) {
     const { what, path } = difference;
     if (/\.@0x[0-9a-f]+$/.test(path)) {
-      const isCorrect = isTrueOfUnnamed(difference, expected, read);
+      const isCorrect = isTrueOfUnnamed(difference, expected, actual);
       checker.check(`unnamed bytes of an element: ${what}`, isCorrect, difference);
       continue;
     }
     const isThere = [countOf, countAcrossElements].some((count) => {
-      const [expectedCount, actualCount] = [count(expected, path), count(read, path)];
+      const [expectedCount, actualCount] = [count(expected, path), count(actual, path)];
       return what === "missing"
         ? expectedCount > actualCount
         : what === "added"
@@ -221,12 +219,12 @@ function checkFindings(
           : expectedCount > 0;
     });
     // Fields of different types are different fields.
-    const [expectedLeaf, actualLeaf] = [leafNamed(expected, path), leafNamed(read, path)];
-    const [has, lacks] = what === "added" ? [read, expected] : [expected, read];
+    const [expectedLeaf, actualLeaf] = [leafNamed(expected, path), leafNamed(actual, path)];
+    const [has, lacks] = what === "added" ? [actual, expected] : [expected, actual];
     const isOther =
       (expectedLeaf !== null && actualLeaf !== null && expectedLeaf.holder !== actualLeaf.holder) ||
       (what !== "different" && shapeDiffers(path, has, lacks)) ||
-      outerElementDiffers(path, [expected, read]) ||
+      outerElementDiffers(path, [expected, actual]) ||
       keyed?.differences.some((candidate) => candidate.path === path && candidate.what !== what) ||
       isExchanged(difference, keyed?.differences ?? [], has);
     checker.check(`element: ${what}`, isThere || isOther === true, difference);

@@ -1,4 +1,3 @@
-import type { CountedUnit } from "../../src/files/formats/kaitai/expressions/text_units.ts";
 import type { Extent, Field, Kind, Layout, Structure } from "./model.ts";
 import { unitOf } from "./write_values.ts";
 
@@ -66,16 +65,9 @@ const TRAILING_BYTES: FieldPosition = {
   holder: "",
 };
 
-/**
- * Parses a file field by field. The first field that doesn't fit takes the rest of the file. `unit`
- * is the unit of string lengths; null for bytes.
- */
-export function readValues(
-  layout: Layout,
-  file: Uint8Array,
-  unit: CountedUnit | null = null,
-): ParseResult {
-  const reader = new Reader(layout.areBitsLittle, file, unit);
+/** Parses a file field by field. The first field that doesn't fit takes the rest of the file. */
+export function readValues(layout: Layout, file: Uint8Array): ParseResult {
+  const reader = new Reader(layout.areBitsLittle, file);
   let failedField: FieldPosition | null = null;
   try {
     reader.structure(layout.main, { path: "", order: [], ignored: null, holder: "" });
@@ -96,12 +88,10 @@ class Reader {
   private bits: number[] = [];
   private readonly areBitsLittle: boolean;
   private readonly file: Uint8Array;
-  private readonly unit: CountedUnit | null;
 
-  constructor(areBitsLittle: boolean, file: Uint8Array, unit: CountedUnit | null) {
+  constructor(areBitsLittle: boolean, file: Uint8Array) {
     this.areBitsLittle = areBitsLittle;
     this.file = file;
-    this.unit = unit;
     this.end = file.length;
   }
 
@@ -231,11 +221,9 @@ class Reader {
       return -1;
     };
     switch (extent.by) {
-      case "length": {
-        const length = known.get(extent.of) as number;
-        this.take(unit === 0 ? length : this.bytesOf(length, unit), place);
+      case "length":
+        this.take(known.get(extent.of) as number, place);
         return [start, this.at];
-      }
       case "end":
         this.at = this.end;
         return [start, this.end];
@@ -251,22 +239,6 @@ class Reader {
         return [start, zero];
       }
     }
-  }
-
-  /**
-   * The byte size of the next `length` characters or UTF-16 units. Generated strings have no
-   * surrogate pairs.
-   */
-  private bytesOf(length: number, size: 1 | 2): number {
-    if (this.unit === null) return length;
-    if (size === 2) return 2 * length;
-    let [bytes, left] = [0, length];
-    while (left > 0 && this.at + bytes < this.end) {
-      const first = this.file[this.at + bytes] as number;
-      bytes += first < 0xc0 ? 1 : first < 0xe0 ? 2 : first < 0xf0 ? 3 : 4;
-      left -= this.unit === "UTF-16 units" && first >= 0xf0 ? 2 : 1;
-    }
-    return bytes;
   }
 
   /** Consumes `size` bytes and returns their offset. */

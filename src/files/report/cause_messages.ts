@@ -1,9 +1,7 @@
-import { plural } from "../../base/text/plural.ts";
 import { describeExactCause, describeSwap } from "../../report/files/files_cause_messages.ts";
 import type { Report } from "../../report/schema.ts";
 import { NOT_EXPECTED } from "../../report/text_parts/phrases.ts";
 import type { FilesFindings } from "../diff/files_findings.ts";
-import type { MiscountedLengths } from "../diff/layout/causes/counted_characters.ts";
 import type { FilesCause } from "../diff/layout/causes/files_cause.ts";
 import type { OrderName } from "../diff/layout/causes/named_orders.ts";
 import type { KeyedDifference } from "../diff/layout/keyed_differences.ts";
@@ -49,14 +47,6 @@ function subjectOf(cause: FilesCause, fields: string): string {
       return `sorting ${fields}${by} ${ORDERS[actual]} instead of ${ORDERS[expected]}`;
     }
   }
-}
-
-/** `units[].len_name counts characters instead of bytes in 10 elements` */
-export function describeLengthUnits({ unit, counts }: MiscountedLengths): string[] {
-  return [...counts].map(([field, count]) => {
-    const often = field.includes("[]") ? ` in ${plural(count, "element")}` : "";
-    return `${field} counts ${unit} instead of bytes${often}`;
-  });
 }
 
 /**

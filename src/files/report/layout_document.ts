@@ -4,7 +4,6 @@ import type { Report } from "../../report/schema.ts";
 import type { Difference } from "../../trees/difference.ts";
 import type { LayoutFindings } from "../diff/layout/layout_findings.ts";
 import type { ResizedField } from "../diff/layout/resized_field.ts";
-import { describeLengthUnits } from "./cause_messages.ts";
 import { differenceDocument, floatsDocument } from "./diff_document.ts";
 import { describeDifference, floatNotes } from "./difference_messages.ts";
 
@@ -54,7 +53,7 @@ function resizedDocument({ path, sizes: [expected, actual], next }: ResizedField
  * are the files' names.
  */
 export function layoutNotes(findings: LayoutFindings, expected: string, actual: string): string[] {
-  const { distances, parseResults, cause, counted } = findings;
+  const { distances, parseResults, cause } = findings;
   return [
     ...(distances ? floatNotes(distances) : []),
     ...(findings.ignores_nothing
@@ -74,7 +73,6 @@ export function layoutNotes(findings: LayoutFindings, expected: string, actual: 
       const file = i === 0 ? expected : actual;
       // Omit the actual file's parse errors if a cause already explains them.
       if (i === 1 && cause !== null) return [];
-      if (i === 1 && counted !== null) return describeLengthUnits(counted);
       const all =
         parseError === null ? violations : [`can't be fully parsed: ${parseError}`, ...violations];
       const notes = all.map((note) => `${file}: ${note}`);

@@ -106,7 +106,7 @@ export function* compareByLayout(
       : isFit
         ? yield* alignByLayout(differences)
         : yield* alignMisread(differences, limits);
-  const isGuessed = explained.cause !== null || (explained.widths ?? explained.counted) !== null;
+  const isGuessed = explained.cause !== null || explained.widths !== null;
   const resized =
     !isFit && !isGuessed && "skipped" in alignment ? findResizedField(differences) : null;
   const isReported = isFit && !isGuessed && first !== null;
@@ -167,12 +167,7 @@ export function* compareByLayout(
       [expectedFields, actualFields].every((fields) => fields.firstCompared(0) === fields.size),
     ignored_total: differences.ignoredTotal + leftovers.length,
   };
-  for (const parsedDump of [
-    expectedFields,
-    actualFields,
-    explained.widths?.corrected,
-    explained.counted?.corrected,
-  ]) {
+  for (const parsedDump of [expectedFields, actualFields, explained.widths?.corrected]) {
     parsedDump?.release();
   }
   return comparison;

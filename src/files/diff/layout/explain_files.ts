@@ -1,12 +1,7 @@
 import type { Work } from "../../../base/work.ts";
 import type { FieldKind } from "../../formats/kaitai/layout/field_kinds.ts";
 import type { ParsedDump } from "../../formats/kaitai/walk/parsed_dump.ts";
-import {
-  findCharacterCountCause,
-  type MiscountedLengths,
-  mayBeMiscounted,
-  readByCharacters,
-} from "./causes/counted_characters.ts";
+import { findCharacterCountCause, mayBeMiscounted } from "./causes/counted_characters.ts";
 import { countTypes } from "./causes/counted_types.ts";
 import { findByteOrder, findEncodingMistake } from "./causes/encoding_mistakes.ts";
 import type { FilesCause } from "./causes/files_cause.ts";
@@ -26,11 +21,6 @@ export interface FilesExplanation {
    */
   readonly keyed: KeyedDifferences | null;
   readonly moved: ReorderedList | null;
-  /**
-   * String lengths that count characters instead of bytes. Set only if they don't explain
-   * everything.
-   */
-  readonly counted: MiscountedLengths | null;
   /** Numbers that the actual file writes in a different width, and the remaining differences. */
   readonly widths: DifferentWidths | null;
 }
@@ -43,7 +33,6 @@ const NO_EXPLANATION: FilesExplanation = {
   cause: null,
   keyed: null,
   moved: null,
-  counted: null,
   widths: null,
 };
 
@@ -137,6 +126,8 @@ export function* explainFiles(
   const reversed = yield* findByteOrder(expectedFields, actual);
   if (reversed !== null)
     return { ...NO_EXPLANATION, cause: { kind: "byte-order", fields: reversed } };
+  // A NUL-terminated string can hide a wrong length prefix, so even a file that parses may have
+  // miscounted lengths.
   const mayBeCounted = !isFit || mayBeMiscounted(differences);
   const cause =
     expectedFields.dump.length === actualFields.dump.length
@@ -149,16 +140,6 @@ export function* explainFiles(
     return { ...NO_EXPLANATION, cause };
   const widths = yield* findWidths(differences);
   if (widths !== null) return { ...NO_EXPLANATION, widths };
-  // A NUL-terminated string can hide a wrong length prefix, so even a file that parses may have
-  // miscounted lengths.
-  const counted =
-    mayBeCounted && expectedFields.parseError === null
-      ? yield* readByCharacters(expectedFields, actualFields)
-      : null;
-  if (counted !== null) {
-    const corrected = yield* compareFields(expectedFields, counted.corrected);
-    return { ...NO_EXPLANATION, counted, keyed: keyedDifferences(corrected) };
-  }
   if (!isFit) return NO_EXPLANATION;
   return {
     ...NO_EXPLANATION,

@@ -133,32 +133,17 @@ types:
     );
   const right = birds([1, 9, 5, "Zoë "], [2, 9, 3, "Pip"], [3, 9, 3, "Coo"], [4, 9, 4, "Noë"]);
 
-  async function notesOf(actual: Uint8Array, expected = right, by = layout): Promise<string[]> {
-    const findings = await compareFiles([expected, actual], by, { ignoredPaths: [], spans: [] });
+  async function notesOf(actual: Uint8Array): Promise<string[]> {
+    const findings = await compareFiles([right, actual], layout, { ignoredPaths: [], spans: [] });
     const names = { expected: "a.bin", actual: "b.bin", layout: null };
     const text = renderText(reportOfFiles(findings, names, ""));
     return text.split("\n").filter((line) => /^( {2}(elements|note)| {12}birds\[id)/.test(line));
   }
 
-  test("lengths that count characters are reported along with other differences", async () => {
+  test("elements after a length that counts characters aren't reported", async () => {
     const actual = birds([1, 8, 4, "Zoë "], [2, 7, 3, "Pip"], [3, 9, 3, "Coo"], [4, 6, 3, "Noë"]);
     expect(await notesOf(actual)).toEqual([
-      "  elements  birds[id=2].hp is 7, expected 9",
-      "            birds[id=4].hp is 6, expected 9",
-      "  note      birds[].len counts characters instead of bytes in 2 elements",
-    ]);
-  });
-
-  test("a NUL-terminated string doesn't hide lengths that count characters", async () => {
-    const text = layout.text.replace("size: len}", "size: len}, {id: song, type: strz}");
-    const singing = readLayout("t.ksy", text, () => null);
-    const [expected, actual] = [
-      birds([1, 9, 4, "Zoë8\0"], [2, 9, 3, "Pip7\0"]),
-      birds([1, 9, 3, "Zoë8\0"], [2, 5, 3, "Pip7\0"]),
-    ];
-    expect(await notesOf(actual, expected, singing)).toEqual([
-      "  elements  birds[id=2].hp is 5, expected 9",
-      "  note      birds[].len counts characters instead of bytes in 1 element",
+      expect.stringMatching(/^ {2}note {6}b\.bin: can't be fully parsed: birds\[/),
     ]);
   });
 

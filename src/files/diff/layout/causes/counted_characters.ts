@@ -1,21 +1,16 @@
 import { type Work, YieldCounter } from "../../../../base/work.ts";
 import { UNITS_PER_FIELD } from "../../../../dumps/layout/field_source.ts";
-import { DumpParseError } from "../../../formats/kaitai/expressions/dump_expressions.ts";
-import type { ParsedStruct } from "../../../formats/kaitai/expressions/layout_value.ts";
-import {
-  COUNTED_UNITS,
-  type CountedUnit,
-  unitsIn,
-} from "../../../formats/kaitai/expressions/text_units.ts";
 import type { FieldKind } from "../../../formats/kaitai/layout/field_kinds.ts";
-import type { LayoutField } from "../../../formats/kaitai/layout/field_type.ts";
-import { readDumpInSlices } from "../../../formats/kaitai/read_dump.ts";
 import type { ParsedDump } from "../../../formats/kaitai/walk/parsed_dump.ts";
-import type { ParsedField } from "../../../formats/kaitai/walk/parsed_field.ts";
-import { DumpWalk } from "../../../formats/kaitai/walk/walk_dump.ts";
 import type { LayoutDifferences } from "../layout_differences.ts";
 import { countTypes } from "./counted_types.ts";
-import type { FilesCause } from "./files_cause.ts";
+import type { CountedUnit, FilesCause } from "./files_cause.ts";
+
+const COUNTED_UNITS: readonly CountedUnit[] = ["characters", "UTF-16 units"];
+
+function unitsIn(text: string, unit: CountedUnit): number {
+  return unit === "characters" ? [...text].length : text.length;
+}
 
 /**
  * Explains a dump of the expected size whose string lengths count characters instead of bytes.
@@ -122,112 +117,4 @@ function hasActualValue(
   const start = fields.start(at) >>> 3;
   const bytes = actual.subarray(start, fields.start(at + 1) >>> 3);
   return fields.leaf(at).read(bytes, 0)?.value() === count;
-}
-
-/** A dump that can only be read if its string lengths are taken as counts of characters. */
-export interface MiscountedLengths {
-  readonly unit: CountedUnit;
-  /** How many lengths are wrong, by field: `units[].len_name`. */
-  readonly counts: ReadonlyMap<string, number>;
-  /** The dump with its lengths changed to bytes. */
-  readonly corrected: ParsedDump;
-}
-
-/**
- * Reads a dump as if its string lengths counted characters. Returns null if it still can't be read
- * to its end, or if it has strings that the expected dump lacks.
- */
-export function* readByCharacters(
-  expected: ParsedDump,
-  { kinds, written: dump }: ParsedDump,
-): Work<MiscountedLengths | null> {
-  const counter = new YieldCounter();
-  if (!hasLengths(expected)) return null;
-  for (const unit of COUNTED_UNITS) {
-    const written = new Uint8Array(dump);
-    const counts = new Map<string, number>();
-    const texts = new Set<string>();
-    const lengths = new TextLengths();
-    const walk = new DumpWalk(kinds.layout, dump, unit);
-    try {
-      while (walk.next()) {
-        if (counter.shouldYieldAfter(UNITS_PER_FIELD)) yield;
-        const { parsedField } = walk;
-        const length = lengths.of(parsedField);
-        if (length === null) continue;
-        const bytes = parsedField.valueEnd - parsedField.valueStart;
-        if (unitsIn(String(parsedField.value()), unit) === bytes) continue;
-        writeLength(written, length, bytes);
-        const kind = lengthPath(parsedField, length.field);
-        texts.add(`${kind} ${parsedField.value()}`);
-        counts.set(kind, (counts.get(kind) ?? 0) + 1);
-      }
-    } catch (error) {
-      if (!(error instanceof DumpParseError)) throw error;
-      continue;
-    }
-    if (counts.size === 0 || !(yield* hasTexts(expected, texts))) continue;
-    const corrected = yield* readDumpInSlices(kinds, written);
-    if (corrected.parseError === null) return { unit, counts, corrected };
-  }
-  return null;
-}
-
-/** Whether a dump has all `texts`, each a length field and its string: `units[].len_name Ada`. */
-function* hasTexts({ kinds, dump }: ParsedDump, texts: ReadonlySet<string>): Work<boolean> {
-  const counter = new YieldCounter();
-  const missing = new Set(texts);
-  const lengths = new TextLengths();
-  const walk = new DumpWalk(kinds.layout, dump);
-  while (missing.size > 0 && walk.next()) {
-    if (counter.shouldYieldAfter(UNITS_PER_FIELD)) yield;
-    const { parsedField } = walk;
-    const length = lengths.of(parsedField);
-    if (length !== null)
-      missing.delete(`${lengthPath(parsedField, length.field)} ${parsedField.value()}`);
-  }
-  return missing.size === 0;
-}
-
-interface PendingLength {
-  readonly field: LayoutField;
-  readonly holder: ParsedStruct;
-  readonly start: number;
-  readonly end: number;
-  readonly isLittleEndian: boolean;
-}
-
-/** Finds the length field of each string. Must be given every field, in the order of the dump. */
-class TextLengths {
-  private readonly lengths = new Map<string, PendingLength>();
-
-  /** Records a field. For a string, returns its length field in the same structure, if any. */
-  of({ type, field, holder, start, end }: ParsedField): PendingLength | null {
-    if (field === null || holder === null) return null;
-    if (type.kind === "integer") {
-      const { isLittleEndian } = type;
-      this.lengths.set(field.id, { field, holder, start, end, isLittleEndian });
-    }
-    if (type.kind !== "text" || type.extent.size?.kind !== "name") return null;
-    const length = this.lengths.get(type.extent.size.name);
-    return length?.holder === holder ? length : null;
-  }
-}
-
-function writeLength(
-  dump: Uint8Array,
-  { start, end, isLittleEndian }: PendingLength,
-  count: number,
-): void {
-  let rest = count;
-  for (let i = 0; i < end - start; i++) {
-    dump[isLittleEndian ? start + i : end - 1 - i] = rest % 256;
-    rest = Math.floor(rest / 256);
-  }
-}
-
-/** The path of a string's length field without indexes: `birds[].len_name`. */
-function lengthPath(text: ParsedField, { id }: LayoutField): string {
-  const path = text.path().replaceAll(/\[\d+\]/g, "[]");
-  return path.replace(/[^.]*$/, id);
 }

@@ -1,5 +1,7 @@
-import type { CountedUnit } from "../../../formats/kaitai/expressions/text_units.ts";
 import type { OrderName } from "./named_orders.ts";
+
+/** The units in which a program may count a string's length by mistake. Layouts count bytes. */
+export type CountedUnit = "characters" | "UTF-16 units";
 
 /**
  * One mistake that explains every compared byte of the actual dump. `fields` are paths without

@@ -84,7 +84,7 @@ function* rewriteWidths(
     size += bytes.length;
   };
   const counter = new YieldCounter();
-  const walk = new DumpWalk(kinds.layout, dump, null, types);
+  const walk = new DumpWalk(kinds.layout, dump, types);
   const numbers = new Set<PlainType>(types.values());
   let done = 0;
   try {

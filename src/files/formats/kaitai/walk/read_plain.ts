@@ -3,7 +3,6 @@ import { hex } from "../../../../base/hex.ts";
 import { ascii } from "../../../../dumps/layout/value.ts";
 import { type DumpExpressions, parseErrorAt } from "../expressions/dump_expressions.ts";
 import type { ByteRange, ParsedStruct } from "../expressions/layout_value.ts";
-import { bytesOfUnits, type CountedUnit } from "../expressions/text_units.ts";
 import type { FieldExtent, LayoutField } from "../layout/field_type.ts";
 import { type FieldBounds, measure } from "./measure.ts";
 import type { ParseBudget } from "./parse_budget.ts";
@@ -17,20 +16,12 @@ export class PlainReader {
   private readonly dump: Uint8Array;
   private readonly expressions: DumpExpressions;
   private readonly budget: ParseBudget;
-  private readonly unit: CountedUnit | null;
   private readonly written: TypeOverrides;
 
-  /** `unit` is the unit of string lengths; null for bytes, as in Kaitai Struct. */
-  constructor(
-    dump: Uint8Array,
-    expressions: DumpExpressions,
-    unit: CountedUnit | null,
-    written: TypeOverrides,
-  ) {
+  constructor(dump: Uint8Array, expressions: DumpExpressions, written: TypeOverrides) {
     this.dump = dump;
     this.expressions = expressions;
     this.budget = expressions.budget;
-    this.unit = unit;
     this.written = written;
   }
 
@@ -67,8 +58,7 @@ export class PlainReader {
       return null;
     }
     if ("extent" in type) {
-      const counted = type.kind === "text" && type.extent.size?.kind === "name" ? type : null;
-      const { start, end, next } = this.measure(struct, field, io, index, type.extent, counted);
+      const { start, end, next } = this.measure(struct, field, io, index, type.extent);
       parsedField.enter(struct, field, index, type, io.at, next);
       parsedField.valueStart = start;
       parsedField.valueEnd = end;
@@ -82,24 +72,16 @@ export class PlainReader {
     return type.kind === "contents" ? this.wrongConstant(parsedField, type.expected) : null;
   }
 
-  /**
-   * Finds the end of a field or structure. Pass `counted` for a string whose length may be in
-   * characters.
-   */
+  /** Finds the end of a field or structure. */
   measure(
     struct: ParsedStruct,
     field: LayoutField,
     io: ByteRange,
     index: number,
     extent: FieldExtent,
-    counted: { readonly encoding: string } | null = null,
   ): FieldBounds {
     const { size: rule } = extent;
-    const declaredSize = rule === null ? null : this.expressions.number(rule, struct, field, index);
-    const isCount = declaredSize !== null && counted !== null && this.unit !== null;
-    const size = isCount
-      ? bytesOfUnits(this.dump, io.at, declaredSize, this.unit, counted.encoding)
-      : declaredSize;
+    const size = rule === null ? null : this.expressions.number(rule, struct, field, index);
     if (size !== null) this.requireBytes(struct, field, io, index, size);
     const bounds = measure(this.dump, io, extent, size);
     if (bounds === null) {

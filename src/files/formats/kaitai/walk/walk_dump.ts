@@ -16,7 +16,6 @@ import {
   UnreadInstance,
 } from "../expressions/dump_expressions.ts";
 import { type LayoutValue, type ParsedStruct, pathIn } from "../expressions/layout_value.ts";
-import type { CountedUnit } from "../expressions/text_units.ts";
 import { type FieldType, type LayoutField, mayBe } from "../layout/field_type.ts";
 import type { LayoutFile } from "../layout/read_layout.ts";
 import { FIELD_UNITS, ParseBudget } from "./parse_budget.ts";
@@ -75,22 +74,14 @@ export class DumpWalk {
   private values: ValueFields | null = null;
   private skip: Skip | null = null;
 
-  /**
-   * `unit` is the unit of string lengths; null for bytes, as in Kaitai Struct. `written` overrides
-   * number types with those that the program really wrote.
-   */
-  constructor(
-    layout: LayoutFile,
-    dump: Uint8Array,
-    unit: CountedUnit | null = null,
-    written: TypeOverrides = new Map(),
-  ) {
+  /** `written` overrides number types with those that the program really wrote. */
+  constructor(layout: LayoutFile, dump: Uint8Array, written: TypeOverrides = new Map()) {
     this.layout = layout;
     this.dump = dump;
     this.parsedField = new ParsedField(dump, layout.names);
     this.budget = new ParseBudget(dump.length, layout.max_steps, () => this.refuse());
     this.expressions = new DumpExpressions(layout.names, this.budget);
-    this.plain = new PlainReader(dump, this.expressions, unit, written);
+    this.plain = new PlainReader(dump, this.expressions, written);
     this.structs = new StructReader(layout, this.expressions, this.plain);
     const root = rootStruct(layout.main, dump);
     this.frames = [new WalkFrame(root, root.type.fields, root.io, null)];
