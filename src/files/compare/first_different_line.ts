@@ -1,6 +1,7 @@
 import { areEqual, firstDifference } from "../../base/bytes.ts";
 import { characterStart } from "../../base/text/excerpt.ts";
 import { losslessText } from "../../base/text/lossless_text.ts";
+import { textEnd } from "../formats/lines/text_value.ts";
 import type { TextLines } from "./compare_long.ts";
 
 const CONTEXT_LINES = 3;
@@ -39,8 +40,7 @@ export function firstDifferentLine(a: TextLines, b: TextLines): DifferentLine | 
 
 /** Strips the line ending, which varies by platform and may be absent from the last line. */
 function contentOf(line: Uint8Array | null): Uint8Array | null {
-  if (line?.at(-1) !== 0x0a) return line;
-  return line.subarray(0, line.at(-2) === 0x0d ? -2 : -1);
+  return line?.subarray(0, textEnd(line, 0, line.length)) ?? null;
 }
 
 function formatExcerpt(line: Uint8Array, at: number): string {

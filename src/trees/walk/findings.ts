@@ -20,6 +20,7 @@ import { type Distance, maxDistance, NO_DISTANCE } from "../tolerance.ts";
 import { NO_NODE, type Span, type Tree } from "../tree.ts";
 import type { EqualBytes } from "./equal_bytes.ts";
 import type { Tally } from "./ignored_ends.ts";
+import { spanOf } from "./spans.ts";
 import { buildTreePath, type TreePosition } from "./tree_position.ts";
 
 /** One occurrence of a difference, before grouping. */
@@ -270,14 +271,10 @@ export class FindingCollector {
     region,
     form,
   }: DiffFinding): readonly [DifferenceSide, DifferenceSide] {
-    const spelled = (tree: Tree, node: number, span?: Span) => ({
-      node,
-      ...(span ?? { start: tree.start(node), end: tree.end(node) }),
-    });
     const { expected, actual } = this;
     const [expectedSpan, actualSpan] = [
-      spelled(expected, expectedNode, spans?.[0]),
-      spelled(actual, actualNode, spans?.[1]),
+      { node: expectedNode, ...(spans?.[0] ?? spanOf(expected, expectedNode)) },
+      { node: actualNode, ...(spans?.[1] ?? spanOf(actual, actualNode)) },
     ];
     const [text = "", otherText = ""] =
       expected.styles?.(
@@ -349,7 +346,7 @@ export class FindingCollector {
       node: number,
       span?: Span,
     ): boolean => {
-      const { start, end } = span ?? { start: tree.start(node), end: tree.end(node) };
+      const { start, end } = span ?? spanOf(tree, node);
       if (first === null || end - start !== first.end - first.start) return false;
       if (!Number.isInteger(start) || !Number.isInteger(end)) return tree.show(node) === first.text;
       for (let i = 0; i < end - start; i++) {

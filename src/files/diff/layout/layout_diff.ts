@@ -103,10 +103,7 @@ class LayoutDiff {
     if (leftOut !== null) {
       this.flush();
       this.replaced = leftOut;
-      const [expectedRows, actualRows] = [
-        this.expected.rows(leftOut.expectedNode),
-        this.actual.rows(leftOut.actualNode),
-      ];
+      const [expectedRows, actualRows] = this.rowsAt(leftOut);
       this.differences.ignore(this.ancestorsOf(leftOut), expectedRows, actualRows);
     } else if (isUnmatched) this.takeUnmatched(event);
     else if (what === "moved" && this.expected.shape(expected) === "list") this.takeOrder(event);
@@ -127,10 +124,7 @@ class LayoutDiff {
     let outermost: TreePosition | null = null;
     for (let at = place; at.above !== null; at = at.above) {
       if (at.expectedNode === NO_NODE || at.actualNode === NO_NODE) continue;
-      const [expectedRows, actualRows] = [
-        this.expected.rows(at.expectedNode),
-        this.actual.rows(at.actualNode),
-      ];
+      const [expectedRows, actualRows] = this.rowsAt(at);
       const [kind, otherKind] = [expected.kind(expectedRows[0]), actual.kind(actualRows[0])];
       if (kind.origin === kind || otherKind.origin === otherKind) continue;
       // For a list, `kind` describes only its first element, so check the rest too.
@@ -187,10 +181,7 @@ class LayoutDiff {
 
   /** Reports two nodes of different types as one missing field and one added field. */
   private replace(place: TreePosition): void {
-    const [expected, actual] = [
-      this.expected.rows(place.expectedNode),
-      this.actual.rows(place.actualNode),
-    ];
+    const [expected, actual] = this.rowsAt(place);
     const both = { ancestors: this.ancestorsOf(place), key: place.key, before: -1 };
     this.add({ ...both, what: "missing", expected, actual: [actual[0], actual[0]] }, place);
     this.add({ ...both, what: "added", expected: [expected[0], expected[0]], actual }, place);
@@ -306,6 +297,10 @@ class LayoutDiff {
       const { path } = this.differences.expected.kind(this.expected.rows(at.above.expectedNode)[0]);
       this.differences.byIndex.add(path.replace(/\[\]$/, ""));
     }
+  }
+
+  private rowsAt({ expectedNode, actualNode }: TreePosition): [FieldRange, FieldRange] {
+    return [this.expected.rows(expectedNode), this.actual.rows(actualNode)];
   }
 
   /** The structures around a place, the outermost first. */

@@ -3,6 +3,7 @@ import { excerpt } from "../../../base/text/excerpt.ts";
 import { countLines } from "../../../base/text/input_text.ts";
 import { losslessText } from "../../../base/text/lossless_text.ts";
 import { writeDecimal } from "../../../trees/decimal.ts";
+import { decodeString } from "../../../trees/path.ts";
 import { VALUE_SPELLING } from "../../../trees/selection.ts";
 import {
   NO_NODE,
@@ -317,11 +318,5 @@ function isAt(bytes: Uint8Array, name: string, start: number, end: number): bool
 
 /** Decodes a name's escapes. A name with an invalid escape is left as written. */
 function unescaped(bytes: Uint8Array): string {
-  const text = losslessText(bytes);
-  if (!text.includes("\\")) return text;
-  try {
-    return JSON.parse(`"${text}"`);
-  } catch {
-    return text;
-  }
+  return decodeString(`"${losslessText(bytes)}"`);
 }
