@@ -131,6 +131,15 @@ export interface Finding {
   };
 }
 
+/** Builds a finding that has no mutations, and names no scenarios to confirm it. */
+export function plainFinding(
+  certainty: Certainty,
+  support: FindingEvidence,
+  bugs: readonly Bug[] = [],
+): Finding {
+  return { certainty, bugs, changes: [], changes_total: 0, support, confirm: [] };
+}
+
 /** Whether a finding is a single mutation that no known bug is equivalent to. */
 export function isMutationFinding({ bugs, changes }: Finding): boolean {
   return bugs.length === 0 && changes.length > 0;

@@ -7,7 +7,7 @@ import type { Scenario } from "../../labs/lab.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import { Budget, type SkippedSearch } from "../dump/budget.ts";
 import { changedScenarios } from "../effects/changed_scenario.ts";
-import type { Diagnosis, Finding } from "../findings.ts";
+import { type Diagnosis, plainFinding } from "../findings.ts";
 import { MutationRuns } from "../hypotheses/mutation_runs.ts";
 import type { ObservedState } from "../program/evidence.ts";
 import { PrefixSearch } from "../program/prefix_search.ts";
@@ -54,14 +54,7 @@ export async function withPartialCause(
     const matched = states.filter(({ step }) => step < until);
     if (!(await isDistinctive(bug, scenario, matched, runContext))) return diagnosis;
   }
-  const finding: Finding = {
-    certainty: until === null ? "reproduces" : "consistent",
-    bugs: [bug],
-    support: { kind: "listing", until, ...(isCutShort && { isCutShort }) },
-    changes: [],
-    changes_total: 0,
-    confirm: [],
-  };
+  const support = { kind: "listing", until, ...(isCutShort && { isCutShort }) } as const;
   if (isCutShort) budget.skip("more-lines", "work-spent");
   const untried = diagnosis.left_out.map(
     (skipped): SkippedSearch =>
@@ -69,7 +62,7 @@ export async function withPartialCause(
   );
   return {
     ...diagnosis,
-    findings: [finding],
+    findings: [plainFinding(until === null ? "reproduces" : "consistent", support, [bug])],
     ...(until === null && { shared: { bugs: 1, changes: 0, classes: 1 } }),
     tried: { ...diagnosis.tried, bugs: diagnosis.tried.bugs || tried.size },
     left_out: [...untried, ...budget.leftOut],

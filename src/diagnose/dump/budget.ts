@@ -32,7 +32,6 @@ export type SkipReason =
   | "bytes-spent"
   | "beyond-limit"
   | "large-dump"
-  | "untriable-dump"
   | "unkept-submission"
   | "many-steps"
   | "large-run"

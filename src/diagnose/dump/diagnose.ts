@@ -26,12 +26,20 @@ import type { Bug } from "../../labs/parts/bug.ts";
 import { distinguishingScenarios, idsPreferringSmallSuites } from "../../labs/parts/suite.ts";
 import { lookUpCauses } from "../cause_index/look_up.ts";
 import { withEffects } from "../effects/bug_effects.ts";
-import type { Diagnosis, Finding, FindingEvidence, NextRun, Stall } from "../findings.ts";
+import {
+  type Diagnosis,
+  type Finding,
+  type FindingEvidence,
+  type NextRun,
+  plainFinding,
+  type Stall,
+} from "../findings.ts";
 import {
   countCauses,
   describeClass,
   detectingScenarios,
   type EquivalenceClass,
+  findingsOfClasses,
   groupIntoClasses,
 } from "../hypotheses/equivalence_classes.ts";
 import type { Hypothesis } from "../hypotheses/hypotheses.ts";
@@ -95,19 +103,11 @@ export async function diagnose(
 ): Promise<Diagnosis> {
   const { scenario } = expected;
   const { sha256 } = mismatch;
-  async function run(
-    suspects: Suspects,
-    indexed: SingleCauses | null,
-    runContext: RunContext | undefined,
-  ) {
-    const diagnoser = new DumpDiagnoser(expected, mismatch, registry, suspects, runContext, {
-      changes,
-      transportPairs,
-    });
-    const initialDiagnosis = await diagnoser.run(indexed);
-    return effects
-      ? withEffects(initialDiagnosis, scenario, { sha256, runContext })
-      : initialDiagnosis;
+  const tries = { changes, transportPairs };
+  async function run(suspects: Suspects, indexed: SingleCauses | null, context = runContext) {
+    const diagnoser = new DumpDiagnoser(expected, mismatch, registry, suspects, context, tries);
+    const diagnosis = await diagnoser.run(indexed);
+    return effects ? withEffects(diagnosis, scenario, { sha256, runContext: context }) : diagnosis;
   }
   const indexed = await lookUpCauses(scenario, sha256, runContext);
   if (indexed !== null && (changes || indexed.hasKnownBug)) {
@@ -118,7 +118,7 @@ export async function diagnose(
   }
   await runContext?.queue?.();
   const suspects = suspectsCache.take(expected, runContext?.diagnosis_work);
-  const diagnosis = await run(suspects, null, runContext);
+  const diagnosis = await run(suspects, null);
   // An aborted diagnosis doesn't get here, so its incomplete suspects aren't cached.
   suspectsCache.store(expected, suspects, runContext?.diagnosis_work);
   return diagnosis;
@@ -243,12 +243,11 @@ class DumpDiagnoser {
       return null;
     const { lab, scenario, is_right } = recognition;
     this.tried.scenarios++;
-    const other = { bugs: [WRONG_LAB], changes: [], changes_total: 0, confirm: [] };
     if (is_right && scenario !== null) {
       this.addMatch([WRONG_LAB], { kind: "listed-hash", lab, scenario });
-      return { certainty: "reproduces", ...other, support: { kind: "listed-hash", lab, scenario } };
+      return plainFinding("reproduces", { kind: "listed-hash", lab, scenario }, [WRONG_LAB]);
     }
-    return { certainty: "likely", ...other, support: { kind: "other-magic", lab, scenario } };
+    return plainFinding("likely", { kind: "other-magic", lab, scenario }, [WRONG_LAB]);
   }
 
   /** Whether the dump was damaged in transit, so that the program's logic isn't the cause. */
@@ -285,16 +284,8 @@ class DumpDiagnoser {
       findings.push({ certainty: "reproduces", bugs, ...changes, support, confirm });
     }
     const unnamed = classes.filter(({ bugs }) => bugs.length === 0);
-    for (const equivalenceClass of unnamed.slice(0, LIMITS.listed_classes)) {
-      const support = (matcher as SubmissionMatcher).support;
-      findings.push({
-        certainty: "reproduces",
-        bugs: [],
-        ...(await describeClass(equivalenceClass)),
-        support,
-        confirm: [],
-      });
-    }
+    if (matcher !== null)
+      findings.push(...(await findingsOfClasses(this.lab, unnamed, "reproduces", matcher.support)));
     // The state of a distant step may match by chance, so it ranks last. The initial and final
     // states are exempt.
     const isChance = ({ support }: Finding) =>
@@ -311,7 +302,7 @@ class DumpDiagnoser {
   private createMatcher(): SubmissionMatcher | null {
     const { bytes, isHash, sha256 } = this.mismatch;
     if (this.expected.dump.length > LIMITS.diagnosed_dump_bytes) {
-      this.budget.skip("every-bug", "untriable-dump");
+      this.budget.skip("every-bug", "large-dump");
       return null;
     }
     if (isHash) return new HashMatcher(sha256, this.budget);
@@ -375,12 +366,10 @@ class DumpDiagnoser {
     return matcher.transportBugs(bytes);
   }
 
-  private encodings(): Promise<readonly SuspectDump[]> {
-    return this.loadSuspects(this.suspects.encodings());
-  }
-
-  private protocols(): Promise<readonly SuspectDump[]> {
-    return this.loadSuspects(this.suspects.protocols());
+  /** The dumps of each known encoding or protocol bug alone. */
+  private async singleBugDumps(): Promise<SuspectDump[]> {
+    const encodings = await this.loadSuspects(this.suspects.encodings());
+    return [...encodings, ...(await this.loadSuspects(this.suspects.protocols()))];
   }
 
   /** Generates a group of suspects, and records what was skipped. */
@@ -420,11 +409,7 @@ class DumpDiagnoser {
       size > 0 && bytes !== null && firstDifference(bytes, dump) >= size;
     return this.corruptions
       .filter(({ restored }) => isDump(restored))
-      .map(({ bug }) => {
-        const support = { kind: "undone", bug } as const;
-        const nothing = { bugs: [], changes: [], changes_total: 0, confirm: [] };
-        return { certainty: "likely", ...nothing, support };
-      });
+      .map(({ bug }) => plainFinding("likely", { kind: "undone", bug }));
   }
 
   /**
@@ -469,7 +454,7 @@ class DumpDiagnoser {
   }
 
   private async transportPairs(matcher: SubmissionMatcher): Promise<void> {
-    for (const { bugs, bytes } of [...(await this.encodings()), ...(await this.protocols())]) {
+    for (const { bugs, bytes } of await this.singleBugDumps()) {
       this.tried.pairs++;
       for (const transportBug of await this.transportBugs(matcher, bytes)) {
         this.addMatch([...bugs, transportBug], matcher.support);
@@ -491,7 +476,7 @@ class DumpDiagnoser {
     const { field_map } = this.lab;
     const scorer = new DumpScorer(field_map, this.expected.dump, bytes);
     const scored: { suspect: SuspectDump; partialMatch: PartialMatch }[] = [];
-    for (const suspect of [...(await this.encodings()), ...(await this.protocols())]) {
+    for (const suspect of await this.singleBugDumps()) {
       const { encoding } = suspect;
       const units = SCORING_COST_FACTOR * unitsOfDump(suspect.bytes.length);
       if (this.runContext?.counter.shouldYieldAfter(units)) await this.runContext.pause();
@@ -507,26 +492,21 @@ class DumpDiagnoser {
     return scored
       .filter((candidate) => best.get(candidate.suspect.bugs[0]) === candidate)
       .slice(0, LIMITS.consistent_findings)
-      .map(({ suspect, partialMatch }) => partialFinding(suspect.bugs, partialMatch));
+      .map(({ suspect, partialMatch: explanation }) =>
+        plainFinding("consistent", { kind: "partial", explanation }, suspect.bugs),
+      );
   }
 
   /** Findings from the pattern of the differences and from the runbook. */
   private likelyFindings(): Finding[] {
     const { row, shape } = this.mismatch;
-    const likely = {
-      certainty: "likely",
-      bugs: [],
-      changes: [],
-      changes_total: 0,
-      confirm: [],
-    } as const;
     return [
-      ...(shape === null ? [] : [{ ...likely, support: { kind: "shape", shape } as const }]),
+      ...(shape === null ? [] : [plainFinding("likely", { kind: "shape", shape })]),
       // Omit the runbook row if a byte is damaged or the pattern explains everything. The first
       // wrong field is then incidental.
       ...(row === null || shape?.kind === "damaged-byte" || this.isExplainedByShape
         ? []
-        : [{ ...likely, support: { kind: "runbook", row } as const }]),
+        : [plainFinding("likely", { kind: "runbook", row })]),
     ];
   }
 
@@ -578,11 +558,6 @@ class DumpDiagnoser {
 interface BugMatch {
   readonly bugs: readonly Bug[];
   readonly support: FindingEvidence;
-}
-
-function partialFinding(bugs: readonly Bug[], explanation: PartialMatch): Finding {
-  const support = { kind: "partial", explanation } as const;
-  return { certainty: "consistent", bugs, changes: [], changes_total: 0, support, confirm: [] };
 }
 
 function isPrefix(bytes: Uint8Array, dump: Uint8Array): boolean {

@@ -23,7 +23,7 @@ import {
 } from "./evidence.ts";
 import { countPredictions } from "./fresh_scenarios.ts";
 import type { Candidate } from "./outcome.ts";
-import { type Reproduction, type ReproductionOptions, reproduceEvidence } from "./reproduction.ts";
+import { type ReproductionOptions, reproduceEvidence } from "./reproduction.ts";
 
 /**
  * A diagnosis plus one candidate per equivalence class, whose predictions can be tested in fresh
@@ -54,8 +54,20 @@ export async function diagnoseEvidence(
   } = await reproduceEvidence(all, options);
   const observedRuns = allRunsOf(all);
   const classes = groupHypotheses(reproducing);
-  if (messages === "other")
-    return stateOnlyDiagnosis(evidence, classes, { tried, left_out, observedRuns });
+  const search = { tried: { ...tried, pairs: 0, scenarios: 0, steps: 0 }, left_out, messages };
+  if (messages === "other") {
+    // These causes reproduce every state but not the events, so report only known bugs.
+    const named = classes.filter(({ bugs }) => bugs.length > 0);
+    return {
+      findings: await findingsOf(evidence, named, "consistent", observedRuns),
+      shared: countCauses([]),
+      told_apart_by: [],
+      foretold: null,
+      next: null,
+      candidates: [],
+      ...search,
+    };
+  }
   const candidates = classes.map((equivalenceClass): Candidate => {
     const variant = reproducing.find(
       ({ changes, bugs }) => changes === 0 && bugs[0] === equivalenceClass.bugs[0],
@@ -86,37 +98,8 @@ export async function diagnoseEvidence(
     decided_by: best ?? undefined,
     foretold,
     next: certainty === "proven" ? null : chooseNextRun(evidence, classes, best, foretold),
-    tried: { ...tried, pairs: 0, scenarios: 0, steps: 0 },
-    left_out,
     candidates,
-    messages,
-  };
-}
-
-/**
- * Builds the diagnosis for causes that reproduce every state but not the events. Reports only known
- * bugs.
- */
-async function stateOnlyDiagnosis(
-  evidence: Evidence,
-  classes: readonly EquivalenceClass[],
-  {
-    tried,
-    left_out,
-    observedRuns,
-  }: Pick<Reproduction, "tried" | "left_out"> & { readonly observedRuns: readonly CaseEvidence[] },
-): Promise<EvidenceDiagnosis> {
-  const named = classes.filter(({ bugs }) => bugs.length > 0);
-  return {
-    findings: await findingsOf(evidence, named, "consistent", observedRuns),
-    shared: countCauses([]),
-    told_apart_by: [],
-    foretold: null,
-    next: null,
-    tried: { ...tried, pairs: 0, scenarios: 0, steps: 0 },
-    left_out,
-    candidates: [],
-    messages: "other",
+    ...search,
   };
 }
 

@@ -2,7 +2,7 @@ import { hasSmallBudget, type RunContext } from "../../base/run_context.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import { isFixedByCourse } from "../../labs/parts/course.ts";
-import type { Diagnosis, Finding, FindingEvidence } from "../findings.ts";
+import { type Diagnosis, type FindingEvidence, plainFinding } from "../findings.ts";
 import { hypothesesOf } from "../hypotheses/hypotheses.ts";
 import { MutationRuns } from "../hypotheses/mutation_runs.ts";
 import { allRunsOf, type CaseEvidence, type Evidence, hasWrongHash } from "./evidence.ts";
@@ -94,15 +94,6 @@ function withPartialBugs<D extends Diagnosis>(
   bugs: ReadonlySet<Bug>,
   support: FindingEvidence,
 ): D {
-  const findings = [...bugs].map(
-    (bug): Finding => ({
-      certainty: "consistent",
-      bugs: [bug],
-      changes: [],
-      changes_total: 0,
-      support,
-      confirm: [],
-    }),
-  );
+  const findings = [...bugs].map((bug) => plainFinding("consistent", support, [bug]));
   return { ...diagnosis, findings };
 }

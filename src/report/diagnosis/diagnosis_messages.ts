@@ -429,7 +429,6 @@ const REASONS: Readonly<Record<SkipReason, string>> = {
   "bytes-spent": "the byte limit was reached",
   "beyond-limit": "they need too much work or memory",
   "large-dump": "the dump is too large",
-  "untriable-dump": "the dump is too large",
   "unkept-submission": "your dump is too large",
   "many-steps": "the run is too long",
   "large-run": "the run is too long",
