@@ -15,6 +15,7 @@ const COMPARED_LINES = 200;
 const MIN_SHARED_EVENTS = 2;
 const MAX_BYTES = 64 * 1024;
 const MAX_LINE_LENGTH = 256;
+const GUESS = { is_certain: true, is_right: false, is_guess: true };
 
 /** A scenario, and how many of its first lines the submission contains. */
 interface ScenarioMatch {
@@ -37,16 +38,8 @@ export async function recogniseRunLog(
   const actualLines = new Set(
     lines.map(({ text }) => (of === "digests" ? normaliseDigestLine(text) : text)),
   );
-  const linesOf = of === "digests" ? digestLines : eventLines;
-  const candidates = await candidatesFor(registry, actualLines, linesOf);
-  candidates.sort((a, b) => b.count - a.count);
-  const [best] = candidates;
-  const common = { is_certain: true, is_right: false, is_guess: true };
-  if (of === "events") {
-    if (best !== undefined && best.count >= MIN_SHARED_EVENTS)
-      return { ...common, lab: best.lab, scenario: best.scenario, shown: [] };
-    return recogniseIgnoringTicks(registry, actualLines);
-  }
+  if (of === "events") return recogniseEvents(registry, actualLines);
+  const candidates = await candidatesFor(registry, actualLines, digestLines);
   const last = lastDigest(runLog);
   const steps = last === null ? actualLines.size : last.step + 1;
   // Tolerate one step too many or too few.
@@ -58,15 +51,16 @@ export async function recogniseRunLog(
     const mayBeTruncated = !isAsLong && last !== null && allLinesMatch;
     if (isAsLong || (mayBeTruncated && (await hasDigest(run, last)))) {
       const shown = inferParametersFromDigests(lab, scenario, steps);
-      return { ...common, lab, scenario, shown };
+      return { ...GUESS, lab, scenario, shown };
     }
   }
+  const [best] = candidates;
   if (best === undefined) return null;
   const shown = inferParametersFromDigests(best.lab, best.scenario, steps);
-  return { ...common, lab: best.lab, scenario: null, shown };
+  return { ...GUESS, lab: best.lab, scenario: null, shown };
 }
 
-/** The scenarios whose first expected lines are in `actualLines`. */
+/** The scenarios whose first expected lines are in `actualLines`, the best match first. */
 async function candidatesFor(
   registry: Registry,
   actualLines: ReadonlySet<string>,
@@ -79,28 +73,27 @@ async function candidatesFor(
       if (count > 0) candidates.push({ lab, scenario, count });
     }
   }
-  return candidates;
+  return candidates.sort((a, b) => b.count - a.count);
 }
 
 /**
- * Finds the scenario whose first events match best if ticks are ignored. A wrong timer shifts even
- * the first event.
+ * Finds the scenario whose first events match best. Failing that, ignores the ticks, because a
+ * wrong timer shifts even the first event.
  */
-async function recogniseIgnoringTicks(
+async function recogniseEvents(
   registry: Registry,
   actualLines: ReadonlySet<string>,
 ): Promise<Recognition | null> {
+  const withTicks = (lines: Iterable<string>) => lines;
   const withoutTicks = (lines: Iterable<string>) =>
     [...lines].map((line) => line.replace(/"(tick|sent)":\d+/g, ""));
-  const candidates = await candidatesFor(registry, new Set(withoutTicks(actualLines)), (run) =>
-    withoutTicks(eventLines(run)),
-  );
-  const [best] = candidates
-    .filter(({ count }) => count >= MIN_SHARED_EVENTS)
-    .sort((a, b) => b.count - a.count);
-  if (best === undefined) return null;
-  const { lab, scenario } = best;
-  return { lab, scenario, is_certain: true, is_right: false, is_guess: true, shown: [] };
+  for (const read of [withTicks, withoutTicks]) {
+    const lines = new Set(read(actualLines));
+    const [best] = await candidatesFor(registry, lines, (run) => read(eventLines(run)));
+    if (best !== undefined && best.count >= MIN_SHARED_EVENTS)
+      return { ...GUESS, lab: best.lab, scenario: best.scenario, shown: [] };
+  }
+  return null;
 }
 
 /** The last line of the digests; null if it is invalid. */

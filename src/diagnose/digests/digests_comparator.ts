@@ -4,7 +4,7 @@ import { SubmittedLines } from "../../base/text/submitted_lines.ts";
 import { utf8Bytes } from "../../base/utf8_bytes.ts";
 import { ascii } from "../../dumps/layout/value.ts";
 import { isDigestsHeading } from "../../labs/digests/digest_line.ts";
-import type { StepRange } from "../../labs/digests/digests.ts";
+import type { StepDigest, StepRange } from "../../labs/digests/digests.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { withArticle } from "../../labs/parts/parameter_types.ts";
 import type { ExpectedDigests } from "./expected_digests.ts";
@@ -72,13 +72,8 @@ export interface DigestsComparison {
   readonly divergence: DigestsDivergence | null;
 }
 
-export interface CheckedLine extends Line {
+export interface CheckedLine extends StepDigest {
   readonly agrees: boolean;
-}
-
-interface Line {
-  readonly step: number;
-  readonly sha256: string;
 }
 
 export interface DigestsLimits {
@@ -128,7 +123,7 @@ export class DigestsComparator {
   /** The checked lines that are within the run; null beyond LIMITS.kept_lines. */
   checked: CheckedLine[] | null = [];
   /** A line that is yet to be compared with the step after it. */
-  private pending: Line | null = null;
+  private pending: StepDigest | null = null;
 
   /** `part` is the range of steps that the digests must cover. */
   constructor(
@@ -239,15 +234,17 @@ export class DigestsComparator {
     return this.lines + this.extra + 1;
   }
 
-  private parse(text: string): Line {
+  private parse(text: string): StepDigest {
     const { submitted, count } = this;
     const line = this.digests.parse(text);
     if (line === null) {
       throw submitted.malformed(`is ${JSON.stringify(ascii(utf8Bytes(text)).slice(0, 80))}`);
     }
     this.requirePart(line.step);
-    const expected = this.expectedStep();
-    if (expected === null || line.step === expected) return line;
+    if (this.last === null) return line;
+    const expected = this.last + this.stride;
+    if (line.step === expected) return line;
+    // The second line may skip ahead, which sets the stride.
     if (count === 2 && line.step > expected) return line;
     const { stepName } = this.digests;
     const wanted =
@@ -268,15 +265,7 @@ export class DigestsComparator {
     );
   }
 
-  /**
-   * The step that the next line must have; null for the first line. The second line may skip ahead,
-   * which sets the stride.
-   */
-  private expectedStep(): number | null {
-    return this.last === null ? null : this.last + this.stride;
-  }
-
-  private async compare(line: Line): Promise<void> {
+  private async compare(line: StepDigest): Promise<void> {
     const { count } = this;
     if (count === 2) this.stride = line.step - (this.first as number);
     this.first ??= line.step;
@@ -311,7 +300,7 @@ export class DigestsComparator {
     this.last = line.step;
   }
 
-  private diverge({ step, sha256 }: Line, expected_sha256: string): void {
+  private diverge({ step, sha256 }: StepDigest, expected_sha256: string): void {
     if (this.divergence !== null) return;
     const [line, last_agreeing_step] = [this.submitted.number, this.last];
     this.divergence = { step, line, expected_sha256, actual_sha256: sha256, last_agreeing_step };

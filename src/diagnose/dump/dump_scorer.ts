@@ -1,6 +1,6 @@
 import { areEqual, firstDifference } from "../../base/bytes.ts";
 import type { FieldMap } from "../../dumps/layout/field_map.ts";
-import { type FieldBytes, fieldsOf } from "../../dumps/layout/fields.ts";
+import { fieldsOf } from "../../dumps/layout/fields.ts";
 
 /** How well a suspected dump explains a submission that differs from it. */
 export interface PartialMatch {
@@ -14,15 +14,11 @@ export interface PartialMatch {
   readonly first: string | null;
 }
 
-function byPath(fields: readonly FieldBytes[]): Map<string, Uint8Array> {
-  return new Map(fields.map(({ path, bytes }) => [path, bytes]));
-}
-
 /** Compares two dumps field by field; null if one of them can't be read by `map`. */
 function compareFields(map: FieldMap, a: Uint8Array, b: Uint8Array): PartialMatch | null {
   const [fieldsA, fieldsB] = [fieldsOf(map, a), fieldsOf(map, b)];
   if (fieldsA === null || fieldsB === null) return null;
-  const expected = byPath(fieldsA);
+  const expected = new Map(fieldsA.map(({ path, bytes }) => [path, bytes]));
   let agreeing = 0;
   let first: string | null = null;
   for (const { path, bytes } of fieldsB) {

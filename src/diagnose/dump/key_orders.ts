@@ -1,16 +1,12 @@
 import { concatenated } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { FieldMap, Leaf } from "../../dumps/layout/field_map.ts";
+import type { DumpSpan } from "./dump_parts.ts";
 
 /**
  * Generates the dumps of a program that doesn't sort a map. Only short lists are permuted, but
  * lists are usually still short in the first wrong step.
  */
-
-interface Element {
-  readonly start: number;
-  end: number;
-}
 
 /** Yields the dump with each sorted list permuted in turn, in every other order. */
 export function* dumpsInOtherOrders(map: FieldMap, dump: Uint8Array): Generator<Uint8Array> {
@@ -26,14 +22,14 @@ export function* dumpsInOtherOrders(map: FieldMap, dump: Uint8Array): Generator<
 }
 
 /** The elements of each list that is sorted by a key. */
-function sortedListsIn(map: FieldMap, dump: Uint8Array): Element[][] {
+function sortedListsIn(map: FieldMap, dump: Uint8Array): DumpSpan[][] {
   const sorted = new Set(
     map.leaves.flatMap((leaf) => (leaf.kind === leaf.keyKind ? leaf.repeats.slice(-1) : [])),
   );
   const firsts = [...sorted].map((list) =>
     map.leaves.find(({ repeats }) => repeats.at(-1) === list),
   );
-  const lists: Element[][] = [];
+  const lists: DumpSpan[][] = [];
   for (const cursor = map.cursor(dump); cursor.next(); ) {
     const leaf = cursor.leaf as Leaf;
     if (!sorted.has(leaf.repeats.at(-1) ?? "")) continue;

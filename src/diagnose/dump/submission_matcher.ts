@@ -17,10 +17,6 @@ export interface SubmissionMatcher {
   readonly support: FindingEvidence;
 }
 
-function distinct(bugs: readonly Bug[]): Bug[] {
-  return [...new Set(bugs)];
-}
-
 export class DumpMatcher implements SubmissionMatcher {
   readonly support: FindingEvidence;
   private readonly submitted: Uint8Array;
@@ -52,7 +48,7 @@ export class DumpMatcher implements SubmissionMatcher {
     for (const { bug, bytes } of applyTransportBugs(dump)) {
       if (areEqual(bytes, this.submitted)) matchingBugs.push(bug);
     }
-    return distinct(matchingBugs);
+    return [...new Set(matchingBugs)];
   }
 }
 
@@ -79,6 +75,6 @@ export class HashMatcher implements SubmissionMatcher {
     for (const { bug, bytes } of applyTransportBugs(dump)) {
       if (await this.matches(bytes)) matchingBugs.push(bug);
     }
-    return distinct(matchingBugs);
+    return [...new Set(matchingBugs)];
   }
 }

@@ -89,13 +89,13 @@ export class Suspects {
   }
 
   /** The final dumps of runs with each protocol bug. */
-  protocols(): Work<SuspectGroup<SuspectDump>> {
-    return this.buggyRuns();
+  protocols(): Work<SuspectGroup<BuggyRun>> {
+    return this.cacheGroup("protocols", () => this.runsWithBugs());
   }
 
   /** The final state of each protocol bug, written with each encoding bug. */
   *pairs(): Work<SuspectGroup<SuspectDump>> {
-    const { suspects } = yield* this.buggyRuns();
+    const { suspects } = yield* this.protocols();
     return yield* this.cacheGroup("pairs", () => this.encodeBuggyRuns(suspects));
   }
 
@@ -180,10 +180,6 @@ export class Suspects {
     this.budget.spendWork(workOf(run));
     run.release?.();
     return dumps;
-  }
-
-  private buggyRuns(): Work<SuspectGroup<BuggyRun>> {
-    return this.cacheGroup("protocols", () => this.runsWithBugs());
   }
 
   private *runsWithBugs(): Work<BuggyRun[]> {
@@ -306,14 +302,10 @@ export class Suspects {
     try {
       return work();
     } catch (error) {
-      this.leaveOut(what, error);
+      if (!(error instanceof WorkLimitError)) throw error;
+      this.budget.skip(what, "beyond-limit");
       return null;
     }
-  }
-
-  private leaveOut(what: SearchPart, error: unknown): void {
-    if (!(error instanceof WorkLimitError)) throw error;
-    this.budget.skip(what, "beyond-limit");
   }
 
   private *cacheGroup<T extends { readonly bytes: Uint8Array }>(

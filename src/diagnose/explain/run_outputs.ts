@@ -58,17 +58,13 @@ interface ExpectedHashes {
 /** Compares run outputs with the expected hashes, precomputed or simulated. */
 export class RunOutputChecker {
   private readonly runContext: RunContext | undefined;
-  private work: number;
-  private steps: number;
-  private bytes: number;
+  private readonly left: Record<keyof RunOutputLimits, number>;
   private readonly limits: RunOutputLimits;
 
   constructor(runContext: RunContext | undefined, limits: RunOutputLimits) {
     this.runContext = runContext;
     this.limits = limits;
-    this.work = limits.work;
-    this.steps = limits.steps;
-    this.bytes = limits.bytes;
+    this.left = { ...limits };
   }
 
   /** Checks one run output. Throws a WorkLimitError if a limit is exceeded. */
@@ -113,8 +109,8 @@ export class RunOutputChecker {
       const { sha256, digests_sha256 } = listed;
       return { sha256, digests_sha256, digests: null, work: 0 };
     }
-    this.steps -= steps;
-    if (this.steps < 0) {
+    this.left.steps -= steps;
+    if (this.left.steps < 0) {
       throw new WorkLimitError("steps", this.limits.steps, scenario.command, LIMIT_REMEDY);
     }
     if (digests !== null) return this.simulate(scenario, true);
@@ -125,17 +121,17 @@ export class RunOutputChecker {
       digests_sha256 !== null && !end.digests_sha256 && (sha256 ?? end.sha256) === end.sha256;
     if (!isOpen) return end;
     // Refund the first run, so that the scenario's messages count only once.
-    this.work += end.work - steps;
+    this.left.work += end.work - steps;
     return this.simulate(scenario, true);
   }
 
   private async simulate(scenario: Scenario, needsStates: boolean): Promise<ExpectedHashes> {
     const { listed, steps } = scenario;
-    const run = scenario.start({ message_limit: Math.min(this.work, LIMITS.messages) });
+    const run = scenario.start({ message_limit: Math.min(this.left.work, LIMITS.messages) });
     try {
       const lines = needsStates ? await this.statesOf(run, scenario) : null;
       if (lines === null) await runInSlices(advance(run, steps), this.runContext);
-      this.work -= run.messages;
+      this.left.work -= run.messages;
       return {
         sha256: listed?.sha256 ?? (await stateSha256(run.dump())),
         digests: lines,
@@ -153,8 +149,8 @@ export class RunOutputChecker {
       runContext: this.runContext,
       bytesOf: (state) => state.digestInput(),
       spend: (size) => {
-        this.bytes -= size;
-        if (this.bytes < 0) {
+        this.left.bytes -= size;
+        if (this.left.bytes < 0) {
           throw new WorkLimitError("bytes to hash", this.limits.bytes, command, LIMIT_REMEDY);
         }
       },

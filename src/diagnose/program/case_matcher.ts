@@ -48,11 +48,8 @@ export interface AgreementProfile extends Agreement {
 }
 
 /** The remaining work, in messages and steps. Encoded and hashed bytes are converted to those. */
-export class WorkBudget {
+export interface WorkBudget {
   left: number;
-  constructor(left: number) {
-    this.left = left;
-  }
 }
 
 /**
@@ -118,17 +115,9 @@ export class CaseMatcher {
     return { agreeing, total, step, fingerprints };
   }
 
-  /**
-   * Like `profile`, but returns null unless the run matches more states than `base`. Stops at the
-   * first mismatch.
-   */
-  improvementOver(
-    parts: readonly InjectedChange[],
-    base: AgreementProfile,
-  ): Promise<Agreement | null> {
-    return this.compareRun(parts, base, null).then((agreement) =>
-      agreement.agreeing > base.agreeing ? agreement : null,
-    );
+  /** Whether a run with these changes matches more states than `base`. */
+  async improvesOn(parts: readonly InjectedChange[], base: AgreementProfile): Promise<boolean> {
+    return (await this.compareRun(parts, base, null)).agreeing > base.agreeing;
   }
 
   /** Whether a run with these changes reproduces all observations. */

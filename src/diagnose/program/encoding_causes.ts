@@ -6,6 +6,7 @@ import { dumpOfHypothesis } from "../dump/hypothesis_dump.ts";
 import type { Finding } from "../findings.ts";
 import { findingsOfClasses, groupHypotheses } from "../hypotheses/equivalence_classes.ts";
 import { type Hypothesis, hypothesesOf } from "../hypotheses/hypotheses.ts";
+import { isEncodingChange } from "../hypotheses/mutation_runs.ts";
 
 /**
  * Finds the encoding bugs that reproduce all of a program's `hashes` in published scenarios,
@@ -18,9 +19,7 @@ export async function findEncodingCauses(
   runContext: RunContext | undefined,
 ): Promise<Finding[]> {
   const { bugs, changes } = await hypothesesOf(lab);
-  let candidates = [...bugs, ...changes].filter(
-    ({ part }) => part.of === "encoding" || part.of === "layout",
-  );
+  let candidates = [...bugs, ...changes].filter(({ part }) => isEncodingChange(part));
   for (const [scenario, sha256] of hashes) {
     const run = await runInSlices(runScenario(scenario), runContext);
     const fitting: Hypothesis[] = [];

@@ -1,5 +1,7 @@
+import { mixHash } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
+import { utf8Bytes } from "../../base/utf8_bytes.ts";
 import { runKeyOf } from "../../labs/default_values.ts";
 import { listedScenarios, tryScenario } from "../../labs/define.ts";
 import { Draws } from "../../labs/kernel/draws.ts";
@@ -49,7 +51,7 @@ function* drawScenarios(
   const failing = cases.filter(
     (caseEvidence) => caseEvidence.scenario.listed !== null && hasWrongHash(caseEvidence),
   );
-  const draws = new Draws({ hi: 0, lo: hashOf(candidateKey(candidate)) });
+  const draws = new Draws({ hi: 0, lo: mixHash(0, utf8Bytes(candidateKey(candidate))) >>> 0 });
   const known = new Set<string>();
   for (let i = 0; i < MAX_DRAWS; i++) {
     if (i % DRAWS_PER_SLICE === DRAWS_PER_SLICE - 1) yield null;
@@ -96,14 +98,6 @@ function drawNearbyNumber(text: string, draws: Draws): string {
   const value = Number(text);
   const half = Math.floor(value / 2);
   return String(draws.pick([value + 1, Math.max(0, value - 1), draws.between(half, value + half)]));
-}
-
-function hashOf(text: string): number {
-  let hash = 0;
-  for (const character of text) {
-    hash = Math.imul(hash ^ (character.codePointAt(0) as number), 0x01000193) >>> 0;
-  }
-  return hash;
 }
 
 /**

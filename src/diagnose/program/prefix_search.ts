@@ -3,7 +3,7 @@ import type { RunContext } from "../../base/run_context.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import { type Hypothesis, hypothesesOf } from "../hypotheses/hypotheses.ts";
 import type { MutationRuns } from "../hypotheses/mutation_runs.ts";
-import { CaseMatcher, WorkBudget } from "./case_matcher.ts";
+import { CaseMatcher, type WorkBudget } from "./case_matcher.ts";
 import { allRunsOf, type CaseEvidence, type Evidence, hasWrongHash } from "./evidence.ts";
 import { workOfCorrectRun } from "./reproduction.ts";
 
@@ -12,7 +12,7 @@ export class PrefixSearch {
   /** All runs, shortest first. In a tie, failing runs come first, because they refute most bugs. */
   private readonly all: readonly CaseEvidence[];
   private readonly matchers = new Map<CaseEvidence, CaseMatcher>();
-  private readonly budget = new WorkBudget(LIMITS.changed_work);
+  private readonly budget: WorkBudget = { left: LIMITS.changed_work };
   private readonly runs: MutationRuns;
   private readonly runContext: RunContext | undefined;
 

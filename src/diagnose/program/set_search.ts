@@ -22,9 +22,14 @@ import {
   isEncodingChange,
   MutationRuns,
 } from "../hypotheses/mutation_runs.ts";
-import { type Agreement, type AgreementProfile, CaseMatcher, WorkBudget } from "./case_matcher.ts";
+import {
+  type Agreement,
+  type AgreementProfile,
+  CaseMatcher,
+  type WorkBudget,
+} from "./case_matcher.ts";
 import { certaintyOf, type EventsMatch, reproducesEvents } from "./certainty.ts";
-import { allRunsOf, type CaseEvidence, type Evidence, showsEvents } from "./evidence.ts";
+import { allRunsOf, type Evidence, showsEvents } from "./evidence.ts";
 import { countPredictions } from "./fresh_scenarios.ts";
 import { type Candidate, candidateKey } from "./outcome.ts";
 import { workOfCorrectRun } from "./reproduction.ts";
@@ -156,7 +161,7 @@ class SetSearch {
     this.runContext = runContext;
     this.isOver = isOver;
     this.untried = untried;
-    this.budget = new WorkBudget(work);
+    this.budget = { left: work };
   }
 
   async run(): Promise<SetSearchResult> {
@@ -210,7 +215,8 @@ class SetSearch {
     const { runs, budget, runContext } = this;
     const made: { matcher: CaseMatcher; cost: number }[] = [];
     for (const caseEvidence of allRunsOf(this.evidence)) {
-      const work = await this.workOf(caseEvidence);
+      const work = await workOfCorrectRun(caseEvidence.scenario, runContext);
+      budget.left -= work;
       const matcher = new CaseMatcher(caseEvidence, work, { runs, budget, runContext });
       // Rank passed cases and extra runs last: they can check a set, but don't guide the search.
       if (!matcher.isWrong || !this.evidence.cases.includes(caseEvidence)) {
@@ -237,12 +243,6 @@ class SetSearch {
     }
     const cheapest = unexplained.toSorted((a, b) => a.cost - b.cost).slice(0, SAMPLE_SIZE);
     this.sample.push(...cheapest.map(({ matcher }) => matcher));
-  }
-
-  private async workOf({ scenario }: CaseEvidence): Promise<number> {
-    const work = await workOfCorrectRun(scenario, this.runContext);
-    this.budget.left -= work;
-    return work;
   }
 
   /**
@@ -283,7 +283,7 @@ class SetSearch {
         if (this.isSpent()) return;
         this.sets++;
         const parts = [...node.parts, hypothesis.part];
-        if ((await matcher.improvementOver(parts, base)) === null) continue;
+        if (!(await matcher.improvesOn(parts, base))) continue;
         accepted.add(hypothesis);
         await this.accept([...node.members, hypothesis]);
       }

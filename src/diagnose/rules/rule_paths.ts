@@ -64,8 +64,8 @@ export function pathsTo(
   wanted: (step: RuleStep) => boolean,
 ): RulePath[] {
   return paths.flatMap((path) => {
-    const wantedSteps = stepsAtEnd(path).filter(wanted);
-    return wantedSteps.length === 0 ? [] : [withSteps(path, idsOf(wantedSteps))];
+    const wantedSteps = stepsAtEnd(path).flatMap((step) => (wanted(step) ? [step.id] : []));
+    return wantedSteps.length === 0 ? [] : [withSteps(path, wantedSteps)];
   });
 }
 
@@ -113,8 +113,4 @@ function skippedBy(lab: Lab, role: string | undefined): RuleId[] {
   return roleSteps === undefined
     ? []
     : Object.values(ticks).flatMap((all) => all.filter((id) => !roleSteps.includes(id)));
-}
-
-function idsOf(steps: readonly RuleStep[]): RuleId[] {
-  return steps.map(({ id }) => id);
 }

@@ -72,17 +72,16 @@ export async function possibleCorruptions(
   const { text, isUnicode } = new InputText(received);
   if (!isUnicode) return corruptions;
   for (const { bug, bytes } of decodePrintedDump(text)) addRestored(bug, bytes);
-  const receivedText = { text, isWide };
   const printed = isWide ? toAsciiBytes(text) : null;
   corruptions.push({
     bug: POWERSHELL,
-    matches: (dump) => isPowerShellOutput(receivedText, dump),
+    matches: (dump) => isPowerShellOutput(text, isWide, dump),
     restored: printed,
   });
   if (!isWide)
     corruptions.push({
       bug: REENCODED,
-      matches: (dump) => isReencoded(receivedText, dump),
+      matches: (dump) => isReencoded(text, dump),
       restored: null,
     });
   return corruptions;
@@ -176,13 +175,8 @@ function isTextField(dump: Uint8Array, received: Uint8Array): boolean {
   return hasLoneReturn || (!hasOnlyCrLf(dump) && !areEqual(replaceInvalidSequences(dump), dump));
 }
 
-interface ReceivedText {
-  readonly text: string;
-  readonly isWide: boolean;
-}
-
 /** Whether the text is the dump decoded with a single-byte code page. */
-function isReencoded({ text }: ReceivedText, dump: Uint8Array): boolean {
+function isReencoded(text: string, dump: Uint8Array): boolean {
   if (text.includes(REPLACEMENT)) return false;
   const characters = new CodePage();
   const isSame = dump.every((byte, i) => characters.has(byte, text.charCodeAt(i)));
@@ -190,7 +184,7 @@ function isReencoded({ text }: ReceivedText, dump: Uint8Array): boolean {
 }
 
 /** Whether the text is the dump as PowerShell prints it, with CR LF after every line. */
-function isPowerShellOutput({ text, isWide }: ReceivedText, dump: Uint8Array): boolean {
+function isPowerShellOutput(text: string, isWide: boolean, dump: Uint8Array): boolean {
   const characters = new CodePage();
   let at = 0;
   for (let i = 0; i < dump.length; i++) {
