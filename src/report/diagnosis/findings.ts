@@ -82,11 +82,9 @@ export function isDamagedOnly({ kind, with: other, gives }: FindingDocument): bo
  * paired with an encoding bug), a mutation or a misread parameter. Null for other findings.
  */
 export function runnableBugId(finding: FindingDocument): string | null {
-  return finding.kind === "protocol" ? nameIn(finding) : null;
-}
-
-function nameIn({ kind, bug, with: other, changes: [first] }: FindingDocument): string | null {
-  if (kind === "transport") return null;
+  const { kind, bug, with: other, changes } = finding;
+  const [first] = changes;
+  if (kind !== "protocol") return null;
   if (bug !== null) return other === null ? bug : `${bug}+${other}`;
   if (first === undefined) return null;
   return first.of === "simulation" ? first.id : `${first.of}:${first.id}`;

@@ -295,14 +295,8 @@ function findingText({ offset, field, expected, actual }: LinkedFinding): string
 function parseFinding(text: string): LinkedFinding | null {
   const parts = text.split(":");
   const offset = wholeNumber(parts[0] as string);
-  const [field, expected, actual] = parts.slice(1).map(unescaped);
-  if (offset === null || parts.length !== 4) return null;
-  return {
-    offset,
-    field: field as string,
-    expected: expected as string,
-    actual: actual as string,
-  };
+  const [field = "", expected = "", actual = ""] = parts.slice(1).map(unescaped);
+  return offset === null || parts.length !== 4 ? null : { offset, field, expected, actual };
 }
 
 function quoted(text: string): string {
@@ -310,12 +304,7 @@ function quoted(text: string): string {
 }
 
 function parseHash(text: string): string | null {
-  const hash = text.toLowerCase();
-  return isHash(hash) ? hash : null;
-}
-
-function isHash(text: string): boolean {
-  return /^[0-9a-f]{64}$/.test(text);
+  return /^[0-9a-f]{64}$/i.test(text) ? text.toLowerCase() : null;
 }
 
 /** Parses a tick with an optional event index: `691.1`. */

@@ -7,6 +7,7 @@ import type { Episodes } from "../../labs/trace/episodes.ts";
 import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
 import { schemaVersion, subjectFields, versionsSchema } from "../schema.ts";
 import { UNPAINTED } from "../text_parts/labelled.ts";
+import { subjectDocument } from "./trace_messages.ts";
 
 const episodeSchema = z.strictObject({
   kind: z
@@ -34,15 +35,13 @@ export const episodesSchema = z
   .meta({ id: "Episodes", description: "A correct run, divided into episodes" });
 
 export function episodesResponse(
-  { lab, listed, parameters }: Scenario,
+  scenario: Scenario,
   episodes: Episodes,
   versions: Versions,
 ): z.infer<typeof episodesSchema> {
   return {
     schema_version: SCHEMA_VERSION,
-    lab: lab.id,
-    scenario: listed?.id ?? null,
-    parameters: { ...parameters },
+    ...subjectDocument(scenario),
     episodes: episodes.listed.map(({ kind, from, until, nodes, title, sentences }) => ({
       kind,
       from,

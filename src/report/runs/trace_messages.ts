@@ -1,6 +1,7 @@
 import { plural } from "../../base/text/plural.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { StepSummary } from "../../labs/trace/step_summary.ts";
+import type { Report } from "../schema.ts";
 import { eventAsRow } from "./event_messages.ts";
 
 /** Describes what a correct run does in a step, and which fields it changes. */
@@ -25,13 +26,7 @@ function more(count: number, noun: string): string[] {
   return count === 0 ? [] : [`  and ${plural(count, `more ${noun}`)}`];
 }
 
-export function describeSubject({
-  lab,
-  scenario,
-}: {
-  lab: string;
-  scenario: string | null;
-}): string {
+export function describeSubject({ lab, scenario }: Pick<Report, "lab" | "scenario">): string {
   return `${lab} ${scenario === null ? "(unpublished scenario)" : `scenario ${scenario}`}`;
 }
 
