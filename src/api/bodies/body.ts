@@ -50,21 +50,19 @@ export async function readBody(
   limit: number,
   sink: ChunkSink,
 ): Promise<void> {
-  const digests = declaredDigests.map(({ algorithm }) => new StreamedDigest(algorithm));
+  const digests = new Map(
+    declaredDigests.map((sent) => [sent, new StreamedDigest(sent.algorithm)]),
+  );
   const inflater = isGzip ? await createInflater(new LimitedSink(INFLATED, limit, sink)) : null;
   const wire = new LimitedSink(WIRE, limit, async (chunk) => {
-    for (const digest of digests) await digest.write(chunk);
+    for (const digest of digests.values()) await digest.write(chunk);
     await (inflater === null ? sink(chunk) : inflater.push(chunk));
   });
   if (isSmall(request)) await readAtOnce(request, wire);
   else if (request.body !== null) await readAll(request.body, wire);
   inflater?.finish();
 
-  for (const [i, digest] of digests.entries()) {
-    const actual = await digest.finish();
-    const declared = declaredDigests[i];
-    if (declared !== undefined) checkDigest(declared, actual);
-  }
+  for (const [sent, digest] of digests) checkDigest(sent, await digest.finish());
 }
 
 /** Creates a streaming gzip decompressor that writes to `intake`. */

@@ -1,3 +1,4 @@
+import { concatenated } from "../../base/bytes.ts";
 import { PROBLEMS, type Problem, type ProblemItem } from "../../base/errors.ts";
 import { visible, visibleJson } from "../../report/text_parts/visible.ts";
 import { apiResponse } from "./headers.ts";
@@ -101,4 +102,17 @@ export function problemResponse(problem: Problem): Response {
       ...problem.headers,
     },
   });
+}
+
+/** Reads a response body; null if it exceeds `max` bytes. */
+export async function bodyUpTo({ body }: Response, max: number): Promise<Uint8Array | null> {
+  const chunks: Uint8Array[] = [];
+  let size = 0;
+  for await (const chunk of body ?? []) {
+    size += chunk.length;
+    // Leaving the loop cancels the rest of the stream.
+    if (size > max) return null;
+    chunks.push(chunk);
+  }
+  return concatenated(chunks);
 }

@@ -121,7 +121,6 @@ export async function adaptCustomLab(
       summary: findOrThrow(customSuites(lab), name, "suite", `${id} has no suite`),
       scenarios: await allScenarios(lab),
     }),
-    printsHash: lab.printsHash,
     flagsOf: (name) => customCase(lab, name).flags,
     parameters: () => [...new Set(["scenario", "after", ...parameterNames(lab)])],
     resolveRun: async (parameters, missing) =>

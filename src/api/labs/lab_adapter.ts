@@ -36,8 +36,6 @@ export interface LabAdapter {
   scenario(id: string): Promise<ScenarioDocument>;
   suites(): Promise<SuiteDocument[]>;
   suite(id: string): Promise<{ summary: SuiteDocument; scenarios: ScenarioDocument[] }>;
-  /** True if the lab stores only hashes, in which case programs aren't asked for dumps. */
-  readonly printsHash?: boolean;
   /** The command-line flags that make a program run the given suite scenario. */
   flagsOf(id: string): string;
   /** The names of the query parameters that select a run, or a state within a run. */

@@ -11,6 +11,7 @@ import { describeUnknownLab } from "../../labs/lab_entry.ts";
 import { type LabIds, usualLabId } from "../../labs/usual_names.ts";
 import { ENGINE_VERSION } from "../../labs/version.ts";
 import { describeFirstStep, listSpecifications } from "../agent_guide.ts";
+import { bodyUpTo } from "../http/respond.ts";
 import { describeInvalidArguments } from "./check_arguments.ts";
 import { type ApiRequest, type Arguments, type Tool, toolsOf } from "./tools.ts";
 
@@ -74,31 +75,18 @@ async function callTool(tool: Tool, sent: Arguments, { builtInLabs, labs, callAp
   if (invalid !== null) return failure(invalid);
   try {
     const response = await callApi(tool.toRequest(args));
-    const text = await textOf(response);
-    if (text === null) {
+    const bytes = await bodyUpTo(response, LIMITS.mcp_answer_bytes);
+    if (bytes === null) {
       const { ifTooLarge = "use a smaller scenario" } = tool;
       return failure(`the response exceeds ${LIMITS.mcp_answer_bytes} bytes; ${ifTooLarge}`);
     }
+    const text = new TextDecoder().decode(bytes);
     return response.ok ? { content: [{ type: "text" as const, text }] } : failure(text);
   } catch (error) {
     if (error instanceof Problem) return failure(error.message);
     console.error(error);
     throw new ProtocolError(ProtocolErrorCode.InternalError, "the oracle had an internal error");
   }
-}
-
-/** Reads the body as text; null if it exceeds LIMITS.mcp_answer_bytes. */
-async function textOf(response: Response): Promise<string | null> {
-  const decoder = new TextDecoder();
-  let text = "";
-  let bytes = 0;
-  for await (const chunk of response.body ?? []) {
-    bytes += chunk.length;
-    // Leaving the loop cancels the rest of the stream.
-    if (bytes > LIMITS.mcp_answer_bytes) return null;
-    text += decoder.decode(chunk, { stream: true });
-  }
-  return text + decoder.decode();
 }
 
 function failure(text: string): CallToolResult {

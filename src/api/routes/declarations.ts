@@ -44,6 +44,11 @@ export const FAIL = {
   description: "Set to 0 to get status 200 instead of 422 for a verdict other than `match`",
 };
 
+export const DIAGNOSIS = {
+  type: SWITCH,
+  description: "Set to 0 to skip the search for a cause and get a faster response",
+};
+
 export const DETAILS = {
   type: SWITCH,
   description:

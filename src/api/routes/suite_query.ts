@@ -1,12 +1,10 @@
-import { NAME_LIST, SWITCH } from "../http/query.ts";
+import { NAME_LIST } from "../http/query.ts";
+import { DIAGNOSIS } from "./declarations.ts";
 import { REPORT_QUERY } from "./report_response.ts";
 
 export const SUITE_QUERY = {
   ...REPORT_QUERY,
-  diagnosis: {
-    type: SWITCH,
-    description: "Set to 0 to skip the search for a cause and get a faster response",
-  },
+  diagnosis: DIAGNOSIS,
   require: {
     type: NAME_LIST,
     description:

@@ -108,20 +108,16 @@ function operation(endpoint: Endpoint, lab: DescribedLab | null): Json {
 function pathParameters(endpoint: Endpoint, lab: DescribedLab | null): Json[] {
   const others = Object.entries(PATH_VALUES).flatMap(([name, valuesOf]) => {
     if (!endpoint.path.split("/").includes(`:${name}`)) return [];
-    const schema = { type: "string", ...(lab !== null && { enum: valuesOf(lab) }) };
-    const description = PATH_DESCRIPTIONS[name as keyof typeof PATH_DESCRIPTIONS];
-    return [{ name, in: "path", required: true, description, schema }];
+    return [pathParameter(name, lab && valuesOf(lab))];
   });
-  return hasLabParameter(endpoint, lab) ? [ANY_LAB, ...others] : others;
+  return hasLabParameter(endpoint, lab) ? [pathParameter("lab", null), ...others] : others;
 }
 
-const ANY_LAB = {
-  name: "lab",
-  in: "path",
-  required: true,
-  description: PATH_DESCRIPTIONS.lab,
-  schema: { type: "string" },
-};
+function pathParameter(name: string, values: readonly string[] | null): Json {
+  const description = PATH_DESCRIPTIONS[name as keyof typeof PATH_DESCRIPTIONS];
+  const schema = { type: "string", ...(values && { enum: values }) };
+  return { name, in: "path", required: true, description, schema };
+}
 
 /** The valid values of path parameters other than the lab. */
 const PATH_VALUES: Readonly<Record<string, (lab: DescribedLab) => string[]>> = {

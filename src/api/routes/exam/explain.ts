@@ -73,16 +73,11 @@ export const explainEndpoint = defineEndpoint({
       { runContext, limits, fresh_work, timer_fits },
       origin,
     );
-    if (format !== "markdown")
-      return jsonOrText(format, answer, () =>
-        renderResponseText(lab, answer, details === true, origin),
-      );
+    const render = format === "markdown" ? renderResponseMarkdown : renderResponseText;
+    const page = () => render(lab, answer, details === true, origin);
+    if (format !== "markdown") return jsonOrText(format, answer, page);
     const headers = { ...NO_STORE_HEADERS, "Content-Type": "text/markdown; charset=utf-8" };
-    return textResponse(
-      renderResponseMarkdown(lab, answer, details === true, origin),
-      200,
-      headers,
-    );
+    return textResponse(page(), 200, headers);
   },
 });
 
@@ -111,10 +106,13 @@ async function parseRunOutputs(
         ]);
       }
       known.add(scenario.flags);
-      runOutputs.push({
-        scenario: withoutFilledDefaults(scenario),
-        ...hashesOf(scenario, sentOutput),
-      });
+      const { sha256, digests_sha256, digests, events_sha256 } = sentOutput;
+      if (digests !== null && digests.length !== scenario.steps) {
+        const detail = `digests has ${digests.length} entries; expected one for each of the ${scenario.steps} ${lab.step_name}s`;
+        throw new Problem("invalid-body", [{ detail }]);
+      }
+      const hashes = { sha256, digests_sha256, digests, events_sha256 };
+      runOutputs.push({ scenario: withoutFilledDefaults(scenario), ...hashes });
     } catch (error) {
       if (!(error instanceof Problem)) throw error;
       problems.push({ pointer, detail: error.items.map(({ detail }) => detail).join("; ") });
@@ -133,16 +131,4 @@ async function resolveObservation(lab: Lab, sent: SubmittedObservation): Promise
     scenario: sent.scenario,
     parameters: isRepeated ? [] : parameters,
   });
-}
-
-function hashesOf(
-  scenario: Scenario,
-  { sha256, digests_sha256, digests, events_sha256 }: SubmittedObservation,
-) {
-  const { steps, lab } = scenario;
-  if (digests !== null && digests.length !== steps) {
-    const detail = `digests has ${digests.length} entries; expected one for each of the ${steps} ${lab.step_name}s`;
-    throw new Problem("invalid-body", [{ detail }]);
-  }
-  return { sha256, digests_sha256, digests, events_sha256 };
 }

@@ -74,7 +74,7 @@ export async function suiteResponse(call: SuiteCall): Promise<Response> {
           usualName,
           printsHash:
             lab.simulation !== null ||
-            lab.printsHash === true ||
+            lab.customLab?.printsHash === true ||
             lab.customLab?.cases.some((testCase) => testCase.prints === "either") === true,
         });
 

@@ -94,7 +94,7 @@ export const getAnnotated = defineEndpoint({
   handle(call) {
     const { annotate } = call.scenario;
     if (annotate === null) {
-      const detail = call.lab.printsHash
+      const detail = call.lab.customLab?.printsHash
         ? ONLY_HASHES
         : `${call.lab.id} has no layout.ksy to name the fields`;
       throw new Problem("not-found", [{ parameter: "lab", detail }]);

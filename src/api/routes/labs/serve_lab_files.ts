@@ -1,5 +1,4 @@
 import { toBase64 } from "../../../base/base64.ts";
-import { concatenated } from "../../../base/bytes.ts";
 import { Problem } from "../../../base/errors.ts";
 import { LIMITS } from "../../../base/limits.ts";
 import { CASES_FILE, type CustomLab, goldenFile } from "../../../custom_labs/custom_lab.ts";
@@ -13,6 +12,7 @@ import {
 } from "../../../custom_labs/lab_files.ts";
 import type { AppContext } from "../../http/app_env.ts";
 import { labFile, openServedLab } from "../../http/custom_labs.ts";
+import { bodyUpTo } from "../../http/respond.ts";
 import { withLabFileProblems } from "../../labs/custom_adapter.ts";
 
 export async function serveLabFile(
@@ -82,16 +82,4 @@ async function usedFile(c: AppContext, lab: CustomLab, path: string): Promise<Re
     cases.some(({ name }) => path === goldenFile(name) || path === goldenFile(name, "digests")) ||
     [...(layout?.files.values() ?? [])].some(({ file }) => path === file);
   return isUsed ? labFile(c, id, path) : null;
-}
-
-/** Reads a response body; null if it exceeds `max` bytes. */
-async function bodyUpTo({ body }: Response, max: number): Promise<Uint8Array | null> {
-  const chunks: Uint8Array[] = [];
-  let size = 0;
-  for await (const chunk of body ?? []) {
-    size += chunk.length;
-    if (size > max) return null;
-    chunks.push(chunk);
-  }
-  return concatenated(chunks);
 }

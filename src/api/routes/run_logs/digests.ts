@@ -3,13 +3,13 @@ import type { StepDigest } from "../../../labs/digests/digests.ts";
 import { digestsReportSchema } from "../../../report/runs/digests_report.ts";
 import { FORM_TYPE } from "../../http/media_type.ts";
 import { JSON_OR_TEXT, TEXT_OR_NDJSON } from "../../http/negotiate.ts";
-import { SWITCH } from "../../http/query.ts";
 import { FROM, STRIDE, UNTIL } from "../../http/range.ts";
 import { jsonOrText, textResponse, verdictStatus } from "../../http/respond.ts";
 import {
   BODY_HEADERS,
   cacheableResponses,
   DETAILS,
+  DIAGNOSIS,
   FAIL,
   formatParameter,
   json,
@@ -86,10 +86,7 @@ export const verifyDigestsEndpoint = defineEndpoint({
     until: UNTIL,
     stride: STRIDE,
     format: formatParameter(JSON_OR_TEXT, "report"),
-    diagnosis: {
-      type: SWITCH,
-      description: "Set to 0 to skip the search for a cause and get a faster response",
-    },
+    diagnosis: DIAGNOSIS,
     fail: FAIL,
     details: DETAILS,
   },
