@@ -1,4 +1,4 @@
-import { useLayoutEffect, useMemo, useState } from "preact/hooks";
+import { useMemo, useState } from "preact/hooks";
 import { hex, hexOffset } from "../../../base/hex.ts";
 import { plural } from "../../../base/text/plural.ts";
 import { isUnnamed } from "../../../dumps/layout/unnamed_bytes.ts";
@@ -20,6 +20,7 @@ import {
   MAX_VALUE_BYTES,
 } from "../../model/bytes/field_values.ts";
 import { useSession } from "../parts/session.ts";
+import { useWindowEvent } from "../parts/window_event.ts";
 import { type BrowserProps, Checkbox, DifferenceButtons } from "./browser_parts.tsx";
 import { FieldTree } from "./field_tree.tsx";
 import { Find } from "./find.tsx";
@@ -65,19 +66,13 @@ function BrowserPanes({ sides, names, initial }: PanesProps) {
     if (next !== undefined) selectCell(next.from);
   };
 
-  // Use a layout effect, because the next key press may come before an ordinary effect runs.
-  useLayoutEffect(() => {
-    if (!hasShortcuts) return;
-    const onKey = (event: KeyboardEvent) => {
-      const { target, key } = event;
-      const isTyping = target instanceof Element && target.closest("input, select, textarea");
-      if (isTyping || event.ctrlKey || event.altKey || event.metaKey) return;
-      if (key !== "n" && key !== "p") return;
-      goto(key === "n" ? 1 : -1);
-      event.preventDefault();
-    };
-    addEventListener("keydown", onKey);
-    return () => removeEventListener("keydown", onKey);
+  useWindowEvent("keydown", (event) => {
+    const { target, key } = event;
+    const isTyping = target instanceof Element && target.closest("input, select, textarea");
+    if (!hasShortcuts || isTyping || event.ctrlKey || event.altKey || event.metaKey) return;
+    if (key !== "n" && key !== "p") return;
+    goto(key === "n" ? 1 : -1);
+    event.preventDefault();
   });
 
   const current = differences.findIndex(({ from }) => from >= (selection?.from ?? Infinity));

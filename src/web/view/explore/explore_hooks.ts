@@ -67,16 +67,9 @@ export function useFocusRecovery<T extends HTMLElement>() {
     const element = root.current;
     if (element === null) return;
     let path: HTMLElement[] = [];
-    const onFocus = ({ target }: FocusEvent) => {
-      path = [];
-      for (
-        let ancestor = target as HTMLElement | null;
-        ancestor !== null;
-        ancestor = ancestor.parentElement
-      ) {
-        path.push(ancestor);
-        if (ancestor === element) break;
-      }
+    const onFocus = (event: FocusEvent) => {
+      const targets = event.composedPath() as HTMLElement[];
+      path = targets.slice(0, targets.indexOf(element) + 1);
     };
     // Forget the focused element on a click, since clicking the background drops focus on purpose.
     const onPress = () => {
@@ -98,12 +91,7 @@ export function useFocusRecovery<T extends HTMLElement>() {
     });
     element.addEventListener("focusin", onFocus);
     element.addEventListener("pointerdown", onPress);
-    observer.observe(element, {
-      subtree: true,
-      childList: true,
-      attributes: true,
-      attributeFilter: ["disabled"],
-    });
+    observer.observe(element, { subtree: true, childList: true, attributeFilter: ["disabled"] });
     return () => {
       observer.disconnect();
       element.removeEventListener("focusin", onFocus);

@@ -1,7 +1,8 @@
-import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { parseStep } from "../../model/explore/moment.ts";
 import { SPEEDS } from "../../model/explore/story.ts";
 import type { RunProps } from "../parts/props.ts";
+import { useWindowEvent } from "../parts/window_event.ts";
 
 interface PlayerProps {
   /** Suspends playback while the user edits the run, or the edited run is being simulated. */
@@ -113,20 +114,14 @@ function usePlaying(
 
 /** Registers page-wide shortcuts, which yield to a focused element that uses the same key. */
 function usePlayerKeys(handlers: Readonly<Record<string, () => void>>): void {
-  const latest = useRef(handlers);
-  latest.current = handlers;
-  useEffect(() => {
-    const onKey = (event: KeyboardEvent) => {
-      const { key, target, altKey, ctrlKey, metaKey, shiftKey, repeat } = event;
-      const handler = latest.current[key];
-      if (handler === undefined || event.defaultPrevented) return;
-      if (altKey || ctrlKey || metaKey || shiftKey || usesKey(target, key)) return;
-      event.preventDefault();
-      if (key !== " " || !repeat) handler();
-    };
-    addEventListener("keydown", onKey);
-    return () => removeEventListener("keydown", onKey);
-  }, []);
+  useWindowEvent("keydown", (event) => {
+    const { key, target, altKey, ctrlKey, metaKey, shiftKey, repeat } = event;
+    const handler = handlers[key];
+    if (handler === undefined || event.defaultPrevented) return;
+    if (altKey || ctrlKey || metaKey || shiftKey || usesKey(target, key)) return;
+    event.preventDefault();
+    if (key !== " " || !repeat) handler();
+  });
 }
 
 const FIELDS = "select, textarea, [contenteditable]";

@@ -1,38 +1,31 @@
 import { useLayoutEffect, useState } from "preact/hooks";
 import { takeEarlyFiles } from "../../engine/early_input.ts";
 import { looseRoot, type Root } from "../../model/roots.ts";
+import { useWindowEvent } from "./window_event.ts";
 
-/**
- * Accepts files dropped anywhere on the page, and returns whether files are being dragged over it.
- * Only the first `onRoots` is used.
- */
+/** Accepts files dropped anywhere on the page. Returns whether files are being dragged over it. */
 export function useDrop(onRoots: (roots: readonly Root[]) => void): boolean {
   const [isOver, setOver] = useState(false);
   useLayoutEffect(() => {
     const buffered = takeEarlyFiles();
     if (buffered.length > 0) onRoots(buffered.map(looseRoot));
-    const hasFiles = (event: DragEvent) => event.dataTransfer?.types.includes("Files") ?? false;
-    const over = (event: DragEvent) => {
-      if (!hasFiles(event)) return;
-      event.preventDefault();
-      setOver(true);
-    };
-    const leave = (event: DragEvent) => {
-      if (event.relatedTarget === null) setOver(false);
-    };
-    const drop = async (event: DragEvent) => {
-      if (!hasFiles(event)) return;
-      event.preventDefault();
-      setOver(false);
-      const roots = await listRoots(event.dataTransfer);
-      if (roots.length > 0) onRoots(roots);
-    };
-    const listening = new AbortController();
-    addEventListener("dragover", over, { signal: listening.signal });
-    addEventListener("dragleave", leave, { signal: listening.signal });
-    addEventListener("drop", drop, { signal: listening.signal });
-    return () => listening.abort();
   }, []);
+  const hasFiles = (event: DragEvent) => event.dataTransfer?.types.includes("Files") ?? false;
+  useWindowEvent("dragover", (event) => {
+    if (!hasFiles(event)) return;
+    event.preventDefault();
+    setOver(true);
+  });
+  useWindowEvent("dragleave", (event) => {
+    if (event.relatedTarget === null) setOver(false);
+  });
+  useWindowEvent("drop", async (event) => {
+    if (!hasFiles(event)) return;
+    event.preventDefault();
+    setOver(false);
+    const roots = await listRoots(event.dataTransfer);
+    if (roots.length > 0) onRoots(roots);
+  });
   return isOver;
 }
 
