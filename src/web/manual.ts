@@ -1,17 +1,9 @@
 /** The script for the served manual. It runs before the first paint, as a classic script. */
 
 import { copyToClipboard } from "./clipboard.ts";
+import { readStored } from "./engine/browser_storage.ts";
 
 const COPY_FEEDBACK_MS = 2000;
-
-function applySavedTheme(): void {
-  try {
-    const theme = localStorage.getItem("assay-theme");
-    if (theme === "light" || theme === "dark") document.documentElement.dataset["theme"] = theme;
-  } catch {
-    // Storage is blocked, so the system theme applies.
-  }
-}
 
 function addCopyButton(snippet: Element): void {
   const inputs = [...snippet.querySelectorAll("[data-copy]")];
@@ -32,7 +24,8 @@ function addCopyButton(snippet: Element): void {
   snippet.append(button);
 }
 
-applySavedTheme();
+const theme = readStored("localStorage", "assay-theme");
+if (theme === "light" || theme === "dark") document.documentElement.dataset["theme"] = theme;
 addEventListener("DOMContentLoaded", () => {
   for (const oracle of document.querySelectorAll(".oracle")) oracle.textContent = location.origin;
   for (const snippet of document.querySelectorAll(".snippet")) addCopyButton(snippet);

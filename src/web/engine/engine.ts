@@ -211,14 +211,13 @@ export const HANDLERS = {
     };
   },
 
-  /** Edits a scenario's network cuts: keeps those at the `retained` indexes, and adds `added`. */
-  async recut(
-    input: CutsInput & { readonly retained: readonly number[]; readonly added: NewCut | null },
-  ) {
-    const { subject, unplugged, retained, added } = input;
-    const scenario = await scenarioOfSubject(subject);
+  /** Adds a cut that drops all messages to a node. */
+  async silenced({ subject, unplugged, ...span }: CutsInput & Omit<NewCut, "other" | "way">) {
+    const scenario = { ...(await scenarioOfSubject(subject)), unplugged };
     const { cuts } = scenario.lab;
-    return validateRecut(scenario, cuts?.changed({ ...scenario, unplugged }, retained, added));
+    const retained = [...(cuts?.cutsIn(scenario).keys() ?? [])];
+    const added = { ...span, other: null, way: "to" } as const;
+    return validateRecut(scenario, cuts?.changed(scenario, retained, added));
   },
 
   /** Disconnects or reconnects a node or link. */

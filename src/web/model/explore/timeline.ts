@@ -98,13 +98,10 @@ export function leaderStateOf({ columns, state }: Pick<Lab["scope"], "columns" |
   return columns.find(({ name }) => name === state)?.values?.at(-1);
 }
 
-/** The index of a track's value after a step; -1 before the track starts. */
-function indexAt({ steps }: Track, step: number): number {
-  return binarySearch(steps.length, (index) => (steps[index] as number) > step) - 1;
-}
-
-export function valueAt(track: Track, step: number): ScopeValue {
-  return track.values[indexAt(track, step)] as ScopeValue;
+/** A track's value after a step. */
+export function valueAt({ steps, values }: Track, step: number): ScopeValue {
+  const next = binarySearch(steps.length, (index) => (steps[index] as number) > step);
+  return values[next - 1] as ScopeValue;
 }
 
 /** Keeps steps that are at least `gap` apart, so that their marks don't overlap. */

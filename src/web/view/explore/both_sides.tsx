@@ -3,7 +3,7 @@ import { capitalise } from "../../../base/text/sentences.ts";
 import { keyWithoutSeq } from "../../../diagnose/events/event_lines.ts";
 import type { PlannedCut } from "../../../labs/parts/cut_plan.ts";
 import type { BugComparison, ComparedStep } from "../../engine/protocol.ts";
-import { cutLinks, FLIGHT_MS } from "../../model/explore/story.ts";
+import { cutLinks } from "../../model/explore/story.ts";
 import "../../style/both.css";
 import type { RunProps } from "../parts/props.ts";
 import { MessageLine, RuleLine } from "./event_lines.tsx";
@@ -93,7 +93,6 @@ function Side({
           timeline={side}
           event={{ ...side, messages: drawn }}
           marks={{ values, shared }}
-          duration={FLIGHT_MS}
         />
         {logs.length === 0 && <p class="hint logs">Assay can't draw the logs of this run.</p>}
         {logs.length > 0 && (

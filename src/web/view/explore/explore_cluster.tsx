@@ -4,7 +4,6 @@ import { capitalise } from "../../../base/text/sentences.ts";
 import {
   cutLinks,
   cutStep,
-  FLIGHT_MS,
   momentAfterEvent,
   nodeAppearance,
   pressedState,
@@ -108,7 +107,6 @@ export function ClusterView(props: ClusterProps) {
     <div class="cluster" ref={stage}>
       <Stage
         {...{ timeline, lab, cut, ...drawn }}
-        duration={FLIGHT_MS}
         event={event ?? null}
         controls={canCut ? { chosen, pressed, onNode, onLink } : null}
       />

@@ -82,11 +82,7 @@ export function useCutEditor(
   return {
     switchCut: (to) => add(to.at, (run) => runJob("switched", { ...run, change: to })),
     silence: (node, { from, until }) =>
-      add(until, async (run) => {
-        const retained = [...(await runJob("cuts", run)).planned.keys()];
-        const added = { node, other: null, way: "to", from, until: until + 1 } as const;
-        return runJob("recut", { ...run, retained, added });
-      }),
+      add(until, (run) => runJob("silenced", { ...run, node, from, until: until + 1 })),
     request: (at) =>
       add(at, async (run) => {
         const { parameters } = await runJob("cuts", run);

@@ -1,7 +1,12 @@
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { colourOfState } from "../../../report/runs/palette.ts";
 import type { ComparedSide, LabSummary } from "../../engine/protocol.ts";
-import { type DrawnMoment, nodeAppearance, type StagedRun } from "../../model/explore/story.ts";
+import {
+  type DrawnMoment,
+  FLIGHT_MS,
+  nodeAppearance,
+  type StagedRun,
+} from "../../model/explore/story.ts";
 import type { DrawnEvent } from "../../model/explore/story_event.ts";
 
 /** The fraction of its path that a lost message travels. */
@@ -28,15 +33,12 @@ export interface StageControls {
   readonly onLink: ((node: number, other: number) => void) | null;
 }
 
-const NO_CUTS: ReadonlySet<never> = new Set();
-
 /** Draws the cluster after a step, with its nodes' timers and the event's messages. */
 export function Stage({
   timeline,
   lab,
   event,
-  cut = NO_CUTS,
-  duration,
+  cut,
   controls = null,
   marks = null,
   ...moment
@@ -44,9 +46,7 @@ export function Stage({
   DrawnMoment & {
     /** Null if the step has no event. */
     event: Omit<DrawnEvent, "sentence"> | null;
-    cut?: ReadonlySet<string>;
-    /** How long a message moves, in milliseconds. */
-    duration: number;
+    cut: ReadonlySet<string>;
     /** Null if the picture isn't interactive. */
     controls?: StageControls | null;
     /** When comparing two runs: the values that differ, and the messages that both runs share. */
@@ -96,7 +96,7 @@ export function Stage({
           to={at(message.to)}
           isLost={message.kind === "lost"}
           isShared={marks?.shared.includes(message) === true}
-          {...{ duration, radius }}
+          radius={radius}
         />
       ))}
       {nodes.map(({ x, y, node, state, isLeading, left, reign, votes, isStale }) => {
@@ -294,14 +294,13 @@ function pointToward(from: Point, to: Point, distance: number): Point {
 }
 
 type MessageArrowProps = Record<"from" | "to", Point> &
-  Record<"duration" | "radius", number> &
-  Record<"isLost" | "isShared", boolean>;
+  Record<"isLost" | "isShared", boolean> & { radius: number };
 
 /**
  * An arrow to the receiver of a message, or to where it is lost. A dot moves along it, unless
  * motion is reduced.
  */
-function MessageArrow({ from, to, isLost, isShared, duration, radius }: MessageArrowProps) {
+function MessageArrow({ from, to, isLost, isShared, radius }: MessageArrowProps) {
   const ref = useRef<SVGGElement>(null);
   const length = Math.hypot(to.x - from.x, to.y - from.y);
   const lane = pointToward({ x: 0, y: 0 }, { x: from.y - to.y, y: to.x - from.x }, LANE_OFFSET);
@@ -314,7 +313,7 @@ function MessageArrow({ from, to, isLost, isShared, duration, radius }: MessageA
         { transform: `translate(${from.x}px, ${from.y}px)` },
         { transform: `translate(${x}px, ${y}px)` },
       ],
-      { duration, easing: "ease-in-out" },
+      { duration: FLIGHT_MS, easing: "ease-in-out" },
     );
     return () => flight?.cancel();
   }, []);

@@ -10,8 +10,9 @@ import { useSession } from "./session.ts";
 /** Marks what is inside it as outdated, while its replacement loads or after that has failed. */
 export const Outdated = createContext<"loading" | "failed" | null>(null);
 
-/** Returns a function that calls `make`. If that is outdated, it waits for its replacement. */
-function useUpToDate<T>(make: () => T | Promise<T>): () => T | Promise<T> {
+/** Returns a function that gets the content. If that is outdated, it waits for its replacement. */
+function useUpToDate<T extends Uint8Array | string>(content: T | (() => T | Promise<T>)) {
+  const make = () => (typeof content === "function" ? content() : content);
   const outdated = useContext(Outdated);
   const waiting = useRef<PromiseWithResolvers<T> | null>(null);
   useEffect(() => {
@@ -60,7 +61,7 @@ export function CopyButton({
     const timer = setTimeout(() => setState(""), FEEDBACK_MS);
     return () => clearTimeout(timer);
   }, [state]);
-  const currentText = useUpToDate(typeof text === "function" ? text : () => text);
+  const currentText = useUpToDate(text);
   const copy = async () =>
     setState((await copyToClipboard(currentText())) ? "copied" : "not copied");
   return (
@@ -120,9 +121,7 @@ export function DownloadButton({
   isDisabled?: boolean;
   children: string;
 }) {
-  const currentContent = useUpToDate<Uint8Array | string>(
-    typeof content === "function" ? content : () => content,
-  );
+  const currentContent = useUpToDate(content);
   const save = async () => saveFile(name, await currentContent());
   return (
     <button type="button" onClick={save} onPointerDown={keepClick} disabled={isDisabled}>

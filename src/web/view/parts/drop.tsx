@@ -74,15 +74,6 @@ async function childrenOf(folder: FileSystemDirectoryEntry): Promise<FileSystemE
   }
 }
 
-/** Covers the page while files are dragged over it. */
-export function DropOverlay({ children }: { children: string }) {
-  return (
-    <div class="veil" aria-hidden="true">
-      {children}
-    </div>
-  );
-}
-
 /** Keeps a click even if pressing the button commits an edit, whose result moves the button. */
 export function keepClick({ currentTarget, pointerId }: PointerEvent): void {
   (currentTarget as Element).setPointerCapture(pointerId);
