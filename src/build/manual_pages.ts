@@ -30,16 +30,11 @@ export async function manualFiles(
 ): Promise<ReadonlyMap<string, string | Buffer>> {
   const sections = manualSections();
   const attached = attachments();
-  const addresses = new Map([
-    ...sections.flatMap(({ pages }) => pages.map(({ file, address }) => [file, address] as const)),
-    ...attached,
-  ]);
-  const textAddresses = new Map([
-    ...sections.flatMap(({ pages }) =>
-      pages.map(({ file, stem }) => [file, `${stem}.txt`] as const),
-    ),
-    ...attached,
-  ]);
+  const allPages = sections.flatMap(({ pages }) => pages);
+  const targetsOf = (addressOf: (page: Page) => string) =>
+    new Map([...allPages.map((page) => [page.file, addressOf(page)] as const), ...attached]);
+  const addresses = targetsOf(({ address }) => address);
+  const textAddresses = targetsOf(({ stem }) => `${stem}.txt`);
   const builtSections = sections.map((section) => ({
     ...section,
     pages: section.pages.map((page) => ({

@@ -14,15 +14,8 @@ export function markupOf(node: ComponentChildren): string {
   if (typeof type === "function") {
     return markupOf((type as (componentProps: object) => ComponentChildren)(props));
   }
-  if (type === "select") return selectOf(props, markupOf(children));
   const start = `<${type}${attributesOf(props)}>`;
   return VOID.has(type) ? start : `${start}${markupOf(children)}</${type}>`;
-}
-
-/** Renders a `select`, moving its `value` to the matching option's `selected` attribute. */
-function selectOf({ value, ...props }: Readonly<Record<string, unknown>>, options: string): string {
-  const chosen = `<option value="${escapeMarkup(String(value))}"`;
-  return `<select${attributesOf(props)}>${options.replace(chosen, `${chosen} selected`)}</select>`;
 }
 
 function attributesOf(props: Readonly<Record<string, unknown>>): string {
