@@ -8,7 +8,7 @@ import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
 import { readDumpInSlices } from "../formats/kaitai/read_dump.ts";
 import type { ParsedDump } from "../formats/kaitai/walk/parsed_dump.ts";
 
-/** What a comparison needs of a custom lab. `source` is the built-in lab that it replaces. */
+/** The parts of a custom lab that a comparison reads. `source` is the built-in lab it replaces. */
 export interface ReplacingLab {
   readonly id: string;
   readonly layout: LayoutFile | null;
