@@ -2,20 +2,26 @@ import { describe, expect, test } from "vitest";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
-import type { CutSwitch, NewCut, PlannedCut } from "../../src/labs/parts/cut_plan.ts";
+import type {
+  CutSwitch,
+  EditedScenario,
+  NewCut,
+  PlannedCut,
+} from "../../src/labs/parts/cut_plan.ts";
 
 function planOf({ lab }: Scenario) {
   if (lab.cuts === undefined) throw new Error(`${lab.id} has no cuts`);
   return lab.cuts;
 }
 
-function changed(scenario: Scenario, retained: readonly number[], added: NewCut | null): Scenario {
-  const { parameters } = planOf(scenario).changed(scenario, retained, added);
-  return scenario.lab.scenario(new Map(Object.entries(parameters)));
-}
-
+const edited = ({ lab }: Scenario, { parameters }: EditedScenario): Scenario =>
+  lab.scenario(new Map(Object.entries(parameters)));
+const silenced = (scenario: Scenario, added: NewCut): Scenario =>
+  edited(scenario, planOf(scenario).silenced(scenario, added));
+/** Ends the cut with index `place` at step `at`. Step 0 removes it. */
+const ended = (scenario: Scenario, place: number, at = 0): Scenario =>
+  edited(scenario, planOf(scenario).switched(scenario, { place, at }));
 const cutsIn = (scenario: Scenario): readonly PlannedCut[] => planOf(scenario).cutsIn(scenario);
-const places = (scenario: Scenario): number[] => cutsIn(scenario).map((_, place) => place);
 const scenarioOf = (lab: string, query: string): Scenario =>
   findLab(lab).scenario(new Map(new URLSearchParams(query)));
 
@@ -31,14 +37,15 @@ function randomScenarios(lab: Lab): Scenario[] {
 }
 
 describe.each(LABS)("the cuts of $id", (lab) => {
-  test("stay the same if all are kept, and can all be removed", () => {
+  test("stay the same if one is ended where it ends, and can all be removed", () => {
     let seen = 0;
     for (const scenario of randomScenarios(lab)) {
-      seen += cutsIn(scenario).length;
-      const same = changed(scenario, places(scenario), null);
-      expect(cutsIn(same)).toEqual(cutsIn(scenario));
+      const cuts = cutsIn(scenario);
+      seen += cuts.length;
+      const same = cuts.reduce((run, { until }, place) => ended(run, place, until), scenario);
+      expect(cutsIn(same)).toEqual(cuts);
       expect(dumpOf(same)).toEqual(dumpOf(scenario));
-      expect(cutsIn(changed(scenario, [], null))).toEqual([]);
+      expect(cutsIn(cuts.reduce((run) => ended(run, 0), scenario))).toEqual([]);
     }
     expect(seen).toBeGreaterThan(10);
   });
@@ -182,31 +189,37 @@ describe("the cut switch", () => {
 
 describe("an added cut", () => {
   const RUN = "seed=1&nodes=4&rounds=900&proposals=4";
-  const cut = { node: 2, other: null, way: "both", from: 100, until: 300 } as const;
+  const cut = { node: 2, from: 100, until: 300 };
+
+  test("drops the messages to its node", () => {
+    const words = "all messages to node 2 are lost";
+    const scenario = silenced(scenarioOf("zab", RUN), cut);
+    expect(cutsIn(scenario)).toMatchObject([{ from: 100, until: 300, nodes: [2], words }]);
+  });
 
   test.each([
-    [cut, "node 2 is cut off from all others", [2]],
-    [{ ...cut, way: "from" }, "all messages from node 2 are lost", [2]],
-    [{ ...cut, way: "to" }, "all messages to node 2 are lost", [2]],
-    [{ ...cut, other: 0, way: "to" }, "the link 0 -> 2 is cut", [0, 2]],
-  ] as const)("is described and shown at its nodes: %j", (added, words, nodes) => {
-    const scenario = changed(scenarioOf("zab", RUN), [], added);
+    ["2,0 2,1 2,3 0,2 1,2 3,2", "node 2 is cut off from all others", [2]],
+    ["2,0 2,1 2,3", "all messages from node 2 are lost", [2]],
+    ["0,2", "the link 0 -> 2 is cut", [0, 2]],
+  ])("is described and shown at its nodes: %s", (links, words, nodes) => {
+    const outage = links.split(" ").map((link) => `100,300,${link}`);
+    const scenario = scenarioOf("zab", `${RUN}&outage=${outage}`);
     expect(cutsIn(scenario)).toMatchObject([{ from: 100, until: 300, nodes, words }]);
   });
 
   test("is added to existing cuts, and each can be removed, even a partition", () => {
     const first = scenarioOf("raft", `${RUN}&partition=0,1&outage=800,2000,3,0,5000,6000,1,0`);
-    const scenario = changed(first, places(first), cut);
+    const scenario = silenced(first, cut);
     expect(cutsIn(scenario).map(({ from, until }) => [from, until])).toEqual([
       [0, 900],
       [100, 300],
       [800, 900],
     ]);
-    const without = changed(scenario, [1, 2], null);
+    const without = ended(scenario, 0);
     expect(Object.fromEntries(without.query)).not.toHaveProperty("partition");
     // An outage after the end of this run is kept, in case the run gets longer.
     expect(without.flags).toContain("5000,6000,1,0");
-    expect(changed(scenario, [0, 1], null).flags).not.toContain("800,2000");
+    expect(ended(scenario, 2).flags).not.toContain("800,2000");
   });
 
   test("is shown at every node if it cuts every link", () => {
@@ -228,16 +241,16 @@ describe("an added cut", () => {
 
   test("replaces the cut in kv, or extends it if both last equally long", () => {
     const first = scenarioOf("kv", "seed=1&ops=40&keys=4&workload=default");
-    const oneCut = changed(first, [], { ...cut, from: 10, until: 20 });
+    const oneCut = silenced(first, { ...cut, from: 10, until: 20 });
     expect(oneCut.flags).toBe(
       "--seed 1 --ops 40 --keys 4 --scenario partition --cut 2 --cut-from 10 --cut-until 20",
     );
-    const twoCuts = changed(oneCut, [0], { ...cut, node: 0, from: 10, until: 20 });
+    const twoCuts = silenced(oneCut, { ...cut, node: 0, from: 10, until: 20 });
     expect(cutsIn(twoCuts)).toMatchObject([
       { from: 10, until: 20, nodes: [0, 2], words: "replicas 0 and 2 are cut off" },
     ]);
-    const replaced = changed(twoCuts, [0], { ...cut, node: 4, from: 10, until: 21 });
+    const replaced = silenced(twoCuts, { ...cut, node: 4, from: 10, until: 21 });
     expect(cutsIn(replaced).map(({ nodes }) => nodes)).toEqual([[4]]);
-    expect(changed(replaced, [], null).flags).toBe(first.flags);
+    expect(ended(replaced, 0).flags).toBe(first.flags);
   });
 });

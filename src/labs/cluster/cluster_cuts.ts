@@ -1,5 +1,5 @@
 import type { Link, Outage } from "../kernel/links.ts";
-import type { CutPlan, CutScenario, EditedScenario, NewCut } from "../parts/cut_plan.ts";
+import type { CutPlan, CutScenario, EditedScenario } from "../parts/cut_plan.ts";
 import {
   cutsOf,
   describeCut,
@@ -34,14 +34,11 @@ export const clusterCuts: CutPlan = {
     }));
   },
 
-  changed(scenario, retained, added) {
+  silenced(scenario, { node, from, until }) {
     const { nodes } = scenario.values as Values;
-    const left = userCutsIn(scenario).filter((_, place) => retained.includes(place));
-    if (added === null) return withCuts(scenario, left);
-    const { node, other, way, from, until: end } = added;
-    const unplugged = other === null && way === "both" ? [node] : [];
-    const links = linksIn(added, nodes);
-    return withCuts(scenario, addCut(left, { from, until: end, end, links, unplugged }));
+    const links = linksOf(node, nodes).filter(({ dst }) => dst === node);
+    const added = { from, until, end: until, links, unplugged: [] };
+    return withCuts(scenario, addCut(userCutsIn(scenario), added));
   },
 
   switched(scenario, change) {
@@ -66,7 +63,7 @@ export const clusterCuts: CutPlan = {
     }
     const { node, other, isCut } = change;
     if (isCut) {
-      const links = linksIn({ node, other, way: "both" }, nodes);
+      const links = other === null ? linksOf(node, nodes) : linksBetween([node], [other]);
       const unplugged = other === null ? [node] : [];
       return withCuts(scenario, addCut(userCuts, { ...time, links, unplugged }));
     }
@@ -172,12 +169,6 @@ function parseUnplugged(text: string): UnpluggedNode[] {
 function userCutsIn({ values, steps, unplugged }: CutScenario): UserCut[] {
   const { nodes, ...faults } = values as Values;
   return cutsOf(faults, steps, nodes, parseUnplugged(unplugged ?? ""));
-}
-
-function linksIn({ node, other, way }: Pick<NewCut, "node" | "other" | "way">, nodes: number) {
-  return (other === null ? linksOf(node, nodes) : linksBetween([node], [other])).filter(
-    ({ src }) => way === "both" || (way === "from") === (src === node),
-  );
 }
 
 /**

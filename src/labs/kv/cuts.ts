@@ -36,9 +36,8 @@ export const cuts: CutPlan = {
     return [{ from, until, nodes: ids, links, unplugged: ids, words }];
   },
 
-  changed(scenario, retained, added) {
-    const before = retained.length === 0 ? null : cutIn(scenario);
-    return withCut(scenario, added === null ? before : addToCut(before, added));
+  silenced(scenario, added) {
+    return withCut(scenario, addToCut(cutIn(scenario), added));
   },
 
   switched(scenario, change) {
@@ -87,10 +86,7 @@ function isSameTime(before: ReplicaCut | null, { from, until }: Time): before is
   return before?.from === from && before.until === until;
 }
 
-function addToCut(
-  before: ReplicaCut | null,
-  { node, ...time }: Time & { node: number },
-): ReplicaCut {
+function addToCut(before: ReplicaCut | null, { node, ...time }: NewCut): ReplicaCut {
   const ids = new Set([...(isSameTime(before, time) ? before.ids : []), node]);
   return { ids: [...ids].sort((a, b) => a - b), from: time.from, until: time.until };
 }

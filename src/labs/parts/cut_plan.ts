@@ -25,16 +25,9 @@ export interface PlannedCut {
   readonly words: string;
 }
 
-/** Which of a node's messages a cut drops: all, outgoing or incoming. */
-export const LINK_DIRECTIONS = ["both", "from", "to"] as const;
-export type LinkDirection = (typeof LINK_DIRECTIONS)[number];
-
-/** A cut that a user adds. */
+/** A cut that drops all messages to a node, for the steps from <= step < until. */
 export interface NewCut {
   readonly node: number;
-  /** The node at the other end; null for all other nodes. */
-  readonly other: number | null;
-  readonly way: LinkDirection;
   readonly from: number;
   readonly until: number;
 }
@@ -79,7 +72,6 @@ export interface CutPlan {
   readonly parameters: readonly string[];
   /** Lists the scenario's cuts, sorted by start. */
   cutsIn(scenario: CutScenario): readonly PlannedCut[];
-  /** Keeps only the cuts whose indexes are in `retained`, and adds `added` unless it is null. */
-  changed(scenario: CutScenario, retained: readonly number[], added: NewCut | null): EditedScenario;
+  silenced(scenario: CutScenario, added: NewCut): EditedScenario;
   switched(scenario: CutScenario, change: CutSwitch): EditedScenario;
 }

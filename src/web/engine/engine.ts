@@ -212,12 +212,10 @@ export const HANDLERS = {
   },
 
   /** Adds a cut that drops all messages to a node. */
-  async silenced({ subject, unplugged, ...span }: CutsInput & Omit<NewCut, "other" | "way">) {
-    const scenario = { ...(await scenarioOfSubject(subject)), unplugged };
+  async silenced({ subject, unplugged, ...added }: CutsInput & NewCut) {
+    const scenario = await scenarioOfSubject(subject);
     const { cuts } = scenario.lab;
-    const retained = [...(cuts?.cutsIn(scenario).keys() ?? [])];
-    const added = { ...span, other: null, way: "to" } as const;
-    return validateRecut(scenario, cuts?.changed(scenario, retained, added));
+    return validateRecut(scenario, cuts?.silenced({ ...scenario, unplugged }, added));
   },
 
   /** Disconnects or reconnects a node or link. */
