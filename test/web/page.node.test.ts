@@ -178,7 +178,55 @@ describe("a dropped dump", () => {
     });
     expect(shift).toBeLessThan(0.02);
   });
+
+  test("hides its bytes until the diagnosis arrives, but not for ever", {
+    tags: "deep",
+  }, async () => {
+    const page = await open("#verify?lab=zab&scenario=D");
+    await page.evaluate(() => {
+      const post = Worker.prototype.postMessage;
+      Worker.prototype.postMessage = function (job) {
+        if (job.name !== "explain") post.call(this, job);
+      };
+    });
+    await dropFile(page, "dump.bin", await wrongCounter());
+    await sentence(page).waitFor();
+    const bytes = page.locator(".why[aria-busy=true] ~ .seen");
+    await bytes.waitFor({ state: "attached" });
+    expect(await bytes.isVisible()).toBe(false);
+    await bytes.evaluate((part) => part.getAnimations()[0].finish());
+    expect(await bytes.isVisible()).toBe(true);
+  });
 });
+
+test.each([
+  ["", ".hashes .flags"],
+  ["#explore?lab=paxos&scenario=A&tick=300", ".logs.slots"],
+])(
+  "%j looks the same after other tabs have loaded their styles",
+  {
+    tags: "deep",
+  },
+  async (fragment, part) => {
+    const page = await open(fragment);
+    const stylesAt = async (hash: string, shown: string) => {
+      await page.evaluate((to) => location.assign(to), hash || "#verify");
+      await page.locator(shown).first().waitFor({ state: "attached" });
+      await settled(page);
+      return page.locator("main *").evaluateAll((all) =>
+        all.map((element) => {
+          const { display, margin, padding, flex } = getComputedStyle(element);
+          return `${element.getAttribute("class")}: ${[display, margin, padding, flex]}`;
+        }),
+      );
+    };
+    const before = await stylesAt(fragment, part);
+    await stylesAt("#compare", ".slot");
+    await stylesAt("#suites", ".scenarios");
+    await stylesAt("#explore?lab=paxos&scenario=A&tick=300", ".stage");
+    expect(await stylesAt(fragment, part)).toEqual(before);
+  },
+);
 
 test("axe finds nothing in the example on a dark phone", { tags: "deep" }, async () => {
   const page = await open();

@@ -49,6 +49,11 @@ export function holdTime(): void {
       }
     },
   });
+  // The style that hides parts of a report until its diagnosis arrives has a long timer too.
+  addEventListener("animationstart", ({ animationName, target }) => {
+    if (animationName !== "unseen") return;
+    for (const animation of (target as Element).getAnimations()) animation.pause();
+  });
   if (!isSecureContext) return;
   navigator.clipboard.writeText = async (text) => {
     own.copied = text;
