@@ -1,8 +1,8 @@
-import { readdirSync, rmSync, symlinkSync } from "node:fs";
+import { existsSync, readdirSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { describePackagedLabs } from "../../../scripts/package/packaged_labs.ts";
-import { writeOrchard } from "../../support/orchard.ts";
+import { orchardFiles, writeOrchard } from "../../support/orchard.ts";
 import { ROOT, run } from "../support.ts";
 import { copyOfCheckout } from "./checkout_copy.ts";
 
@@ -28,4 +28,18 @@ test("the package omits a lab that was deleted after the last build", {
     stderr: expect.stringMatching(/: kept\n$/),
   });
   expect(readdirSync(join(cwd, "dist/web/labs")).sort()).toEqual(["index.json", "kept"]);
+});
+
+test("the build refuses a lab that ignores every value", { tags: "deep" }, async () => {
+  const cwd = copyOfCheckout();
+  symlinkSync(join(ROOT, "node_modules"), join(cwd, "node_modules"));
+  const files = orchardFiles()
+    .set("cases.tsv", "--days 90\tspring\n")
+    .set("lab.yaml", "assay: 1\nignore: [magic, trees]\n");
+  writeOrchard(join(cwd, "labs/blind"), files);
+  expect(await run(process.execPath, ["scripts/build.ts"], { cwd })).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining("every value of every output is left out by"),
+  });
+  expect(existsSync(join(cwd, "build/web/labs/blind"))).toBe(false);
 });
