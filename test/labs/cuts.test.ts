@@ -37,7 +37,7 @@ function randomScenarios(lab: Lab): Scenario[] {
 }
 
 describe.each(LABS)("the cuts of $id", (lab) => {
-  test("stay the same if one is ended where it ends, and can all be removed", () => {
+  test("stay the same if each is ended at its own end, and can all be removed", () => {
     let seen = 0;
     for (const scenario of randomScenarios(lab)) {
       const cuts = cutsIn(scenario);
@@ -68,7 +68,7 @@ describe("the cut switch", () => {
   type Cut = readonly [Scenario, unplugged: string | null];
   const switched = ([scenario, unplugged]: Cut, change: CutSwitch): Cut => {
     const recut = planOf(scenario).switched({ ...scenario, unplugged }, change);
-    return [scenario.lab.scenario(new Map(Object.entries(recut.parameters))), recut.unplugged];
+    return [edited(scenario, recut), recut.unplugged];
   };
   const reported = ([scenario, unplugged]: Cut) =>
     planOf(scenario)

@@ -203,7 +203,7 @@ test.each([
   ["", ".hashes .flags"],
   ["#explore?lab=paxos&scenario=A&tick=300", ".logs.slots"],
 ])(
-  "%j looks the same after other tabs have loaded their styles",
+  "%j keeps its spacing after other tabs have loaded their styles",
   {
     tags: "deep",
   },

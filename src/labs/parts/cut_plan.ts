@@ -25,7 +25,7 @@ export interface PlannedCut {
   readonly words: string;
 }
 
-/** A cut that drops all messages to a node, for the steps from <= step < until. */
+/** A cut that a user adds at a node, lasting for the steps from <= step < until. */
 export interface NewCut {
   readonly node: number;
   readonly from: number;
@@ -72,6 +72,7 @@ export interface CutPlan {
   readonly parameters: readonly string[];
   /** Lists the scenario's cuts, sorted by start. */
   cutsIn(scenario: CutScenario): readonly PlannedCut[];
+  /** Drops all messages to the node. A plan `of` nodes drops those from it too. */
   silenced(scenario: CutScenario, added: NewCut): EditedScenario;
   switched(scenario: CutScenario, change: CutSwitch): EditedScenario;
 }
