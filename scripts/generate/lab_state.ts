@@ -38,7 +38,7 @@ export async function autoScenarios({ id }: Lab): Promise<SuiteScenario[]> {
 
 async function hasSameHashes(lab: Lab, listed: SuiteScenario): Promise<boolean> {
   if (withCurrentHash(lab, listed).sha256 !== listed.sha256) return false;
-  // The `auto` suite and new labs have no stored hash for the digests.
+  // Most `auto` cases and new labs have no stored hash for the digests.
   if (listed.digests_sha256 === "") return true;
   return (await digestsSha256(instantiateScenario(lab, listed))) === listed.digests_sha256;
 }

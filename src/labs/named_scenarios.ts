@@ -22,9 +22,9 @@ import { usualScenarioId } from "./usual_names.ts";
 
 /** Parses one scenario entry from data/<lab>/auto.json. */
 export function readAutoLine(line: string): SuiteScenario {
-  const [id = "", size, sha256 = "", query = ""] = line.split(" ");
+  const [id = "", size, sha256 = "", query = "", digests_sha256 = ""] = line.split(" ");
   const parameters = Object.fromEntries(parseQueryPairs(query));
-  return { id, title: id, parameters, sha256, size_bytes: Number(size), digests_sha256: "" };
+  return { id, title: id, parameters, sha256, size_bytes: Number(size), digests_sha256 };
 }
 
 const unlistedCache = new WeakMap<Lab, readonly NamedScenario[]>();

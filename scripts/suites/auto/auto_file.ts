@@ -1,6 +1,7 @@
 import { hash } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import { MutationRuns } from "../../../src/diagnose/hypotheses/mutation_runs.ts";
+import { isInPublishedRanges } from "../../../src/exam/plan/plan_suite.ts";
 import { basicScenarios, instantiateScenario, scenarioById } from "../../../src/labs/define.ts";
 import { runScenarioSync, simulate, workOf } from "../../../src/labs/expected.ts";
 import { Draws } from "../../../src/labs/kernel/draws.ts";
@@ -12,9 +13,11 @@ import { candidateScenario, isCluster } from "../basic/scenarios.ts";
 import { targetsOf } from "../basic/targets.ts";
 import { Trial } from "../basic/trial.ts";
 import { bugVariantsOf, killColumn, killsOf } from "../bug_kills.ts";
+import { digestsSha256 } from "../digests_hash.ts";
 import { fixedScenarios } from "../fixture_scenarios.ts";
 import { queryOf, serializeKills } from "../suite_files.ts";
 import { CLUSTER_RUNS } from "./cluster_runs.ts";
+import type { RunDrawer } from "./run_drawer.ts";
 import { STORE_RUNS } from "./store_runs.ts";
 
 /**
@@ -24,6 +27,9 @@ import { STORE_RUNS } from "./store_runs.ts";
 
 const SHORT_RUNS = 200;
 const RECOVERY_RUNS = 60;
+const PARTITION_RUNS = 50;
+const FAILOVER_RUNS = 100;
+const BURST_RUNS = 25;
 /** Larger runs would slow down programs, and the search for a cause. */
 const MAX_WORK = 6_000;
 const MAX_DUMP_BYTES = 48 * 1024;
@@ -41,6 +47,7 @@ export async function drawAutoSuite(lab: Lab, before: AutoSuiteData): Promise<Au
       [...kept, ...short],
     )),
   );
+  const edges = drawer.edges(lab, new Draws({ hi: 4, lo: 0 }));
   const drawn = {
     version: before.version,
     basic: kept.map(({ listed }) => listed?.id).join(" "),
@@ -57,9 +64,32 @@ export async function drawAutoSuite(lab: Lab, before: AutoSuiteData): Promise<Au
       "R",
       drawRuns(RECOVERY_RUNS, (draws) => drawer.recovery(lab, draws)),
     ),
+    ...drawLongRuns(lab, drawer),
+    // A large cluster soon hides a mistake, so compare its digests too.
+    edges: isCluster(lab) ? await linesWithDigests("E", edges) : linesOf("E", edges),
     ...(drawer.heal && healData(lab, drawer.heal(lab))),
   };
   return withNextVersion(before, { ...drawn, ...fixedData(lab) });
+}
+
+/** Keeps every draw, at its full length: runs that are filtered or shortened catch fewer bugs. */
+function drawLongRuns(
+  lab: Lab,
+  { long }: RunDrawer,
+): Pick<AutoSuiteData, "partitions" | "failovers"> {
+  const { failovers } = lab;
+  if (long === undefined || failovers === undefined) return {};
+  const drawAll = (length: number, draw: (lab: Lab, draws: Draws) => Scenario) => {
+    const draws = new Draws({ hi: 3, lo: length });
+    return Array.from({ length }, () => draw(lab, draws));
+  };
+  return {
+    partitions: linesOf("L", drawAll(PARTITION_RUNS, long.partition)),
+    failovers: linesOf("F", [
+      ...drawAll(FAILOVER_RUNS, (_, draws) => lab.scenario(failovers.draw(draws))),
+      ...drawAll(BURST_RUNS, long.bursts),
+    ]),
+  };
 }
 
 /** Updates the fixed cases from the lab's fixtures. Returns `auto` itself if they are current. */
@@ -93,10 +123,8 @@ function killsIn(lab: Lab, runs: readonly Scenario[]): SuiteData["kills"] {
   return serializeKills(killsOf(variants, columns));
 }
 
-function isWithinRanges({ lab, parameters }: Scenario): boolean {
-  return Object.entries(lab.published_max ?? {}).every(
-    ([name, max]) => Number(parameters[name]) <= max,
-  );
+function isWithinRanges({ lab, query }: Scenario): boolean {
+  return isInPublishedRanges(lab, new Map(query));
 }
 
 function drawRuns(count: number, draw: (draws: Draws) => Scenario): Scenario[] {
@@ -148,4 +176,9 @@ function linesOf(letter: string, scenarios: readonly Scenario[]): string[] {
     const id = `${letter}${String(i + 1).padStart(3, "0")}`;
     return `${id} ${dump.length} ${hash("sha256", dump)} ${queryOf(Object.fromEntries(scenario.query))}`;
   });
+}
+
+async function linesWithDigests(letter: string, scenarios: readonly Scenario[]): Promise<string[]> {
+  const hashes = await Promise.all(scenarios.map(digestsSha256));
+  return linesOf(letter, scenarios).map((line, i) => `${line} ${hashes[i]}`);
 }

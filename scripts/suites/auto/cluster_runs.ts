@@ -7,6 +7,8 @@ import type { Draws } from "../../../src/labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../../src/labs/lab.ts";
 import { endedAfter } from "../basic/scenarios.ts";
 import { type Transition, transitionsOf } from "../basic/transitions.ts";
+import { drawClusterEdges } from "./cluster_edges.ts";
+import { drawBursts, drawPartition } from "./cluster_long_runs.ts";
 import type { RunDrawer } from "./run_drawer.ts";
 
 /** Long enough for a first election and two more. */
@@ -37,6 +39,9 @@ export const CLUSTER_RUNS: RunDrawer = {
     given.set("outage", links.flatMap((link) => [from, until, ...link]).join());
     return endedSoonAfterChange(lab.scenario(given), draws, draws.pick([from, until, until]));
   },
+
+  long: { partition: drawPartition, bursts: drawBursts },
+  edges: drawClusterEdges,
 };
 
 /**

@@ -11,6 +11,14 @@ export interface RunDrawer {
   readonly probed: string;
   short(lab: Lab, draws: Draws): Scenario;
   recovery(lab: Lab, draws: Draws): Scenario;
+  /** Full-length runs, if the lab has a network. */
+  readonly long?: {
+    partition(lab: Lab, draws: Draws): Scenario;
+    /** Complements `lab.failovers`. */
+    bursts(lab: Lab, draws: Draws): Scenario;
+  };
+  /** The runs with parameters at the edges of their ranges. */
+  edges(lab: Lab, draws: Draws): Scenario[];
   /** The runs that end when a cut has healed, if the lab can stop there. */
   heal?(lab: Lab): Scenario[];
 }

@@ -15,6 +15,25 @@ const HEAL_WORKLOADS = [
   "seed=4&ops=40&keys=6&cut=1,2,3",
 ];
 
+const U32_MAX = 2 ** 32 - 1;
+
+/** Each has as few flags as it can, because a program must support them all to get the case. */
+const EDGES = [
+  "ops=0&replica=4",
+  "ops=0&stop=heal",
+  // With fewer than four operations, the default cut begins at 0. With one, it ends there too.
+  "ops=1&stop=heal",
+  "ops=3&cut=1,2,3&stop=heal",
+  // Without a quorum, nothing commits for as long as the cut lasts.
+  "ops=12&cut=1,2,3&cut_from=0&cut_until=0",
+  "ops=12&cut=1,2,3&cut_from=0&replica=1&stop=heal",
+  "ops=12&cut_from=0&cut_until=0&replica=3",
+  "ops=12&cut_from=0&cut_until=0&stop=heal",
+  "ops=12&cut_from=0&cut_until=12&replica=3",
+  `ops=12&cut=0&cut_until=${U32_MAX}`,
+  `ops=12&cut=0,1,2,3,4&cut_from=${U32_MAX}&cut_until=${U32_MAX}`,
+];
+
 export const STORE_RUNS: RunDrawer = {
   probes: [
     "cut=2",
@@ -49,6 +68,11 @@ export const STORE_RUNS: RunDrawer = {
       given.set("cut_from", String(draws.below(until))).set("cut_until", String(until)),
     );
   },
+
+  edges: (lab, draws) =>
+    EDGES.map((query) =>
+      lab.scenario(new Map([...workload(draws, 0, 6, "partition"), ...parseQueryPairs(query)])),
+    ),
 
   // The course doesn't say which replicas are cut off, so dump each replica in turn. All workloads
   // but the last let the program choose the cut.

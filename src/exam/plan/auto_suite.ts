@@ -2,7 +2,7 @@ import { LruCache } from "../../base/lru_cache.ts";
 import { basicScenarios, listedScenarios } from "../../labs/define.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { readAutoLine } from "../../labs/named_scenarios.ts";
-import { AUTO } from "../../labs/parts/auto_data.ts";
+import { AUTO, EXTRA_PARTS } from "../../labs/parts/auto_data.ts";
 import { SURVIVES, type Suite, type SuiteScenario } from "../../labs/parts/suite.ts";
 import { sliceKills } from "../../labs/parts/suite_data.ts";
 import { AUTO_SUITES } from "../../labs/registry.ts";
@@ -42,14 +42,12 @@ export async function loadAutoSuite(lab: Lab): Promise<AutoSuite | null> {
     scenarios: healRuns,
     kills: sliceKills(data.heal_kills ?? {}, 0, healRuns.length),
   };
-  const parts: [AutoPart, readonly SuiteScenario[]][] = [
+  const parts: (readonly [AutoPart, readonly SuiteScenario[]])[] = [
     ["published", lab.scenarios],
     ["probes", data.probes.map(readAutoLine)],
     ["basic", basicScenarios(lab).filter(({ id }) => basic.includes(id))],
     ["thorough", listedScenarios(lab).filter((listed) => !lab.scenarios.includes(listed))],
-    ["short", data.short.map(readAutoLine)],
-    ["recovery", data.recovery.map(readAutoLine)],
-    ["fixed", (data.fixed ?? []).map(readAutoLine)],
+    ...EXTRA_PARTS.map((part) => [part, (data[part] ?? []).map(readAutoLine)] as const),
     ["heal", heal.scenarios],
   ];
   const cases = parts.flatMap(([part, scenarios]) =>

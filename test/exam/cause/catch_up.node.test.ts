@@ -158,7 +158,7 @@ describe("a wrong store", () => {
   test("that stops too late is told where the run must end", async () => {
     const { exam, log } = await examine({ has: BOTH, slip: "the stop comes after the proposal" });
     expect(exam.conclusion.catch_up.kind).toBe("stop");
-    expect(log).toContain("In H001, the run must end after heal() in operation 9.");
+    expect(log).toContain("In E003, the run must end after heal() in operation 0.");
     expect(log).not.toMatch(/converged|may be correct/);
   });
 });

@@ -1,4 +1,6 @@
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { digestsSha256 } from "../../../scripts/suites/digests_hash.ts";
 import { sha256Hex } from "../../../src/base/sha256.ts";
 import { NO_SETTINGS } from "../../../src/exam/executions/capabilities.ts";
 import {
@@ -77,12 +79,54 @@ describe.each(LABS)("the auto suite of $id", async (lab) => {
     expect(missed).toEqual(lab.bugs.filter(({ is_observable }) => !is_observable));
   });
 
-  const last = { zab: " fixed", kv: " fixed heal" }[lab.id] ?? "";
+  test("compares the digests of a cluster's edge cases with their stored hash", async () => {
+    const plan = planSuite(request, offering("hash", "digests", ...own));
+    const edges = [...plan.keys()].filter(({ part }) => part === "edges");
+    const compared = edges.filter((testCase) => plan.get(testCase).outputs.includes("digests"));
+    expect(compared).toHaveLength(lab.id === "kv" ? 0 : 26);
+    for (const { listed, scenario } of compared)
+      expect(listed.digests_sha256).toBe(await digestsSha256(scenario));
+  });
+
+  test("never loses a case if the program supports one more flag", () => {
+    const names = ["hash", "dump", "digests", ...own];
+    const support = fc.constantFrom("missing", "ignored", "offered");
+    const programs = fc.record(Object.fromEntries(names.map((name) => [name, support])));
+    const property = fc.property(programs, fc.constantFrom(...names), (program, name) => {
+      const after = new Set(chosenFor({ ...program, [name]: "offered" }));
+      const lost = chosenFor(program).filter((testCase) => !after.has(testCase));
+      expect(lost.map((testCase) => testCase.name)).toEqual([]);
+    });
+    return fc.assert(property, { seed: 1, numRuns: 200 });
+  });
+
+  test("gives a program without optional flags every thorough case that needs none", () => {
+    const simple = auto.cases.filter(
+      ({ part, scenario }) => part === "thorough" && assayFlagsOf(scenario).length === 0,
+    );
+    expect(simple).not.toEqual([]);
+    expect(plain).toEqual(expect.arrayContaining(simple));
+  });
+
+  test("gives a broken program only the basic cases if the published ones are skipped", () => {
+    const selected = auto.cases.filter(({ part }) => part !== "published");
+    const chosen = [...planSuite({ ...request, selected }, offering()).keys()];
+    expect(chosen).toEqual(auto.cases.filter(({ part }) => part === "basic"));
+  });
+
+  const forAll = `published basic thorough short${lab.id === "kv" ? "" : " partitions"}`;
+  const last = {
+    zab: "partitions failovers edges fixed",
+    raft: "partitions failovers edges",
+    paxos: "partitions failovers edges fixed",
+    kv: "edges fixed heal",
+  }[lab.id];
+  const all = `published probes basic thorough short recovery ${last}`;
   test.each([
-    [["hash"], "published basic short", expect.stringMatching(/^--(outage|replica)$/)],
-    [["hash", ...own], `published probes basic thorough short recovery${last}`, "--dump"],
-    [["dump", ...own], `published probes basic thorough short recovery${last}`, "--digests"],
-    [["hash", "dump", "digests", ...own], `published probes basic thorough short${last}`, null],
+    [["hash"], forAll, expect.stringMatching(/^--(outage|replica)$/)],
+    [["hash", ...own], all, "--dump"],
+    [["dump", ...own], all, "--digests"],
+    [["hash", "dump", "digests", ...own], all, null],
   ])("for a program that supports %j, runs the parts %s", (names, parts, flag) => {
     const capabilities = offering(...names);
     const choice = describeChoice(auto, chosenFor(capabilities), capabilities);

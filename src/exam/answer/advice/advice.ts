@@ -144,6 +144,9 @@ const AUTO_PARTS: Readonly<Record<AutoPart, readonly [singular: string, plural?:
   thorough: ["thorough scenario"],
   short: ["short run"],
   recovery: ["run ending after a heal or election", "runs ending after a heal or election"],
+  partitions: ["long partition"],
+  failovers: ["run with many failovers", "runs with many failovers"],
+  edges: ["edge case"],
   fixed: ["rare-bug check"],
   heal: ["run ending when heal() returns", "runs ending when heal() returns"],
 };
