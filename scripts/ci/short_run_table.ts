@@ -22,6 +22,7 @@ export const SHORT_RUNS: readonly ShortRun[] = [
   { command: "npm run planted -- kv/go/commit-index-big-endian", prints: /1 of 1: kv/ },
   { command: "npm run planted -- dumps kv/go/commit-index-big-endian", prints: /^all +1 +[1-9]/m },
   { command: "npm run planted -- course last-entry-not-committed", prints: /^dump /m },
+  { command: "npm run planted -- porting every 20", prints: /^caught of 2( +[0-2]){4}$/m },
   { command: "npm run planted -- mechanical every 50", prints: /^both( +\d+){4} +[1-9]/m },
   { command: "node scripts/measure/rare.ts kv 8", prints: /[1-9]\d* scenarios tried/ },
   { command: "node scripts/mutants/main.ts scores", prints: /kv/, isWriting: true },

@@ -14,13 +14,21 @@ export async function buildEdited(
   file: string,
   edits: Readonly<Record<string, string>>,
 ): Promise<string> {
+  return (await buildPlanted({ port, diff: diffOfEdits(port, file, edits) }, lab)).program;
+}
+
+export function diffOfEdits(
+  port: string,
+  file: string,
+  edits: Readonly<Record<string, string>>,
+): string {
   const before = readFileSync(join(PROJECT_ROOT, "conformance/ports", port, file), "utf8");
   let after = before;
   for (const [text, replacement] of Object.entries(edits)) {
     if (!after.includes(text)) throw new Error(`${port}/${file} doesn't contain ${text}`);
     after = after.replace(text, replacement);
   }
-  return (await buildPlanted({ port, diff: diffWholeFile(file, before, after) }, lab)).program;
+  return diffWholeFile(file, before, after);
 }
 
 /** A unified diff that replaces every line of a file. */

@@ -16,6 +16,8 @@
  *      one at a time. Counts how often the first cause is right, for each label.
  *   -- mechanical: instead of the patches, runs the default exam on seeded mutants of two Go
  *      ports, and scores each log's first lead. Its only option is `every`.
+ *   -- porting: instead of the patches, counts which bugs in porting_bugs.ts the suites catch. Its
+ *      only option is `every`.
  *   -- every N: only every Nth bug.
  *   -- seek N: for each undetected bug, finds the first of N random scenarios whose digests
  *      reveal it.
@@ -43,6 +45,7 @@ import {
   startUnlimitedOracle,
 } from "./planted_jobs.ts";
 import { filesOf, type PlantedBug, pairsOf, readPlantedBugs } from "./planted_patches.ts";
+import { measurePorting } from "./planted_porting.ts";
 import { ExpectedHashes, outputHashes } from "./planted_runs.ts";
 import { describeSampleScore, isBelowMinimum, isInSample, scoreSample } from "./planted_sample.ts";
 import { plantedText } from "./planted_text.ts";
@@ -63,14 +66,14 @@ function takeNumber(option: string): number {
 const [seekCount, stride] = [takeNumber("seek"), takeNumber("every") || 1];
 await buildMutants();
 
-if (words.includes("mechanical")) {
+if (words.includes("mechanical") || words.includes("porting")) {
   if (words.length > 1 || seekCount > 0) {
-    console.error("usage: npm run planted -- mechanical [every N]");
+    console.error("usage: npm run planted -- mechanical|porting [every N]");
     process.exit(2);
   }
   // Import this only now, because it needs a module that buildMutants generates.
   const { measureMechanical } = await import("./planted_mechanical.ts");
-  console.log(await measureMechanical(stride));
+  console.log(await (words.includes("porting") ? measurePorting : measureMechanical)(stride));
   process.exit();
 }
 
