@@ -1,5 +1,9 @@
 import { LIMITS } from "../../base/limits.ts";
-import type { ExecutionResult, PlannedCase } from "../../exam/executions/case_executions.ts";
+import {
+  type ExecutionResult,
+  firstComparedStep,
+  type PlannedCase,
+} from "../../exam/executions/case_executions.ts";
 import { type Executor, OutputCollector } from "../../exam/executions/execution_plan.ts";
 import {
   type CaseOutputs,
@@ -61,8 +65,11 @@ export async function collectScenario(
     digests = list;
     return { execution, output };
   };
-  const run: Executor = async ({ flags, output: name, isPerturbed }) => {
-    if (name === "digests") return digestChecker?.compare(scenario) ?? executeForDigests();
+  const run: Executor = async ({ flags, output: name, isPerturbed }, before) => {
+    if (name === "digests")
+      return (
+        digestChecker?.compare(scenario, firstComparedStep(plan, before)) ?? executeForDigests()
+      );
     const execution = await runProgram(
       { ...timed, isPerturbed },
       name === "dump" ? `${flags} --dump` : flags,

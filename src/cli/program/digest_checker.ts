@@ -7,7 +7,11 @@ import type { DigestsCheck } from "../../exam/exam.ts";
 import type { ExecutionResult } from "../../exam/executions/case_executions.ts";
 import type { Output } from "../../exam/executions/outputs.ts";
 import { checkedDigests, type Execution, uncheckedOutput } from "../../exam/executions/outputs.ts";
-import { locateWrongDigests, PrintedDigests } from "../../exam/executions/printed_digests.ts";
+import {
+  locateWrongDigests,
+  PrintedDigests,
+  recheckFromStep,
+} from "../../exam/executions/printed_digests.ts";
 import {
   digestsByHash,
   readFailedExecution,
@@ -36,7 +40,8 @@ export class DigestChecker {
     this.oracle = oracle;
   }
 
-  async compare(scenario: Scenario): Promise<ExecutionResult> {
+  /** Only the digests from step `from` on must be correct. */
+  async compare(scenario: Scenario, from = 0): Promise<ExecutionResult> {
     const { steps, listed } = scenario;
     const expected_sha256 = listed?.digests_sha256 || null;
     const stream = new DigestStream(this.timed, scenario);
@@ -60,14 +65,19 @@ export class DigestChecker {
         extra_lines: stream.digests.lines - steps,
       } as const;
       if (check.verdict === "mismatch") this.reports.set(check, report);
-      return { execution: stream.execution, output: checkedDigests(check) };
+      const { execution } = stream;
+      if (from === 0) return { execution, output: checkedDigests(check) };
+      const verify = (lines: Feed) => this.oracle.onDigests(scenario, lines, false);
+      const late = await recheckFromStep(from, check, execution.stdout as Uint8Array, verify);
+      return { execution, output: checkedDigests(late) };
     } catch (error) {
       const { execution, sha256 } = stream;
       const output = uncomparedOutput(error, stream);
-      // The suite's hash still decides, even if the oracle can't locate the difference.
-      if (output.kind === "skipped" && expected_sha256 !== null && sha256 !== null)
-        return { execution, output: digestsByHash(expected_sha256, sha256) };
-      return { execution, output };
+      if (output.kind !== "skipped" || expected_sha256 === null || sha256 === null)
+        return { execution, output };
+      // The suite's hash still decides a whole run, even if the oracle can't locate the difference.
+      const byHash = digestsByHash(expected_sha256, sha256);
+      return { execution, output: from === 0 ? byHash : uncheckedOutput(output.why) };
     }
   }
 

@@ -57,8 +57,11 @@ export function formatCaseCommand(testCase: SummarizedCase): string {
   if (trouble !== null || report === null || isFile)
     return formatCommand(withDumpSaved(trouble?.command ?? command, dumpFileIn(testCase)));
   // In a custom lab, the command already includes --digests.
-  if (isDigestsFailure(testCase))
-    return formatCommand(command + (report.files === undefined ? " --digests | sha256sum" : ""));
+  if (isDigestsFailure(testCase)) {
+    const from = testCase.listing?.from_step;
+    const filter = from === undefined ? "sha256sum" : `tail -n +${from + 1}`;
+    return formatCommand(command + (report.files === undefined ? ` --digests | ${filter}` : ""));
+  }
   // The report's command needs --dump. Without that, the plain command prints the wrong hash.
   return formatCommand(testCase.dump_fault === "unsupported" ? command : report.reproduce.program);
 }

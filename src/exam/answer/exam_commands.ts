@@ -13,15 +13,16 @@ import type { Case, Exam } from "../exam.ts";
 
 /**
  * Lists the flags to require when rerunning one case. Without the other cases to show that the
- * program supports an output, a failure to print it would be mistaken for an unsupported flag. A
- * published scenario's digests are compared on their own only if they are required.
+ * program supports an output, a failure to print it would be mistaken for an unsupported flag. All
+ * of a published scenario's digests are compared only if they are required.
  */
 export function requiredInRerun(
   { required = [], compared, folder, score }: Exam,
   testCase: Case,
 ): string[] {
   const isPublished = testCase.report?.provenance === "published";
-  const wrong = isPublished && isDigestsFailure(testCase) ? "digests" : testCase.trouble_in;
+  const isWhole = isDigestsFailure(testCase) && testCase.listing?.from_step === undefined;
+  const wrong = isPublished && isWhole ? "digests" : testCase.trouble_in;
   // Skip --dump in a custom lab without hashes, which requires it anyway.
   const optional =
     folder && !compared?.hash ? (["digests"] as const) : (["dump", "digests"] as const);

@@ -273,6 +273,11 @@ function toCaseEvidence({
   result: { report, listing },
 }: ScenarioOutcome): CaseEvidence[] {
   if (report === null) return [];
-  const digests = listing && { sha256: listing.actual_sha256, agrees: listing.verdict === "match" };
+  const agrees = listing?.verdict === "match";
+  // If only the later digests are known to be correct, their hash says nothing about a bug.
+  const digests =
+    listing && !(agrees && listing.from_step)
+      ? { sha256: listing.actual_sha256, agrees }
+      : undefined;
   return [caseEvidence(scenario, report.actual.sha256, report.verdict === "match", digests)];
 }

@@ -23,7 +23,7 @@ export function comparedRunOf({ scenario, result }: ExaminedScenario): ComparedR
     isCorrect: {
       // Ports that merely agree with each other may all skip the partition.
       dump: report?.verdict === "match" || !!cross?.baseline?.agreeing.length,
-      digests: listing?.verdict === "match",
+      digests: listing?.verdict === "match" && listing.from_step === undefined,
     },
   };
 }

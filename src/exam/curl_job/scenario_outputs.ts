@@ -2,7 +2,7 @@ import { latin1Text } from "../../base/text/byte_characters.ts";
 import { writesFile } from "../../custom_labs/cases/case_output.ts";
 import { optionalFlagsOf } from "../../labs/scenario_flags.ts";
 import type { Case, OutputName } from "../exam.ts";
-import type { ExecutionResult } from "../executions/case_executions.ts";
+import { type ExecutionResult, firstComparedStep } from "../executions/case_executions.ts";
 import { OutputCollector, type PlannedExecution } from "../executions/execution_plan.ts";
 import {
   badOutput,
@@ -33,8 +33,9 @@ import {
   withPostedParts,
 } from "./posted_executions.ts";
 import type { ExecutionRequest, PostedSuite } from "./posted_suite.ts";
+import type { SimulatedContext } from "./suite_exam.ts";
 
-/** Compares the posted outputs of a built-in suite with the suite's hashes, without simulating. */
+/** Compares the posted outputs of a built-in suite with the suite's hashes. */
 
 export interface ScenarioCase extends NumberedCase, ListedCase {}
 
@@ -89,6 +90,7 @@ export class ScenarioReader {
   private readonly collector: OutputCollector;
   private readonly indexes: ReadonlyMap<ListedCase, number>;
   private readonly done = new Map<ListedCase, ReadCase>();
+  private readonly context: SimulatedContext;
   private readonly posted: PostedSuite;
   /**
    * Whether the program prints digests in exactly the contract's format. A wrong hash of the output
@@ -98,8 +100,9 @@ export class ScenarioReader {
   private form: "unknown" | "awaited" | "exact" | "other" = "unknown";
 
   /** Executions are named by the position of their case in `all`. */
-  constructor(posted: PostedSuite, all: readonly ListedCase[], without: readonly string[] = []) {
-    this.posted = posted;
+  constructor(context: SimulatedContext, all: readonly ListedCase[], without: readonly string[]) {
+    this.context = context;
+    this.posted = context.posted;
     this.indexes = new Map(all.map((testCase, index) => [testCase, index]));
     this.collector = new OutputCollector({ isAtOnce: true, without });
   }
@@ -148,7 +151,7 @@ export class ScenarioReader {
         outputs: plan.outputs.filter((name) => name !== "digests" || scenario.steps > 0),
         writesFile: writesFile(this.posted.program, testCase),
       },
-      (planned) => this.read(testCase, planned),
+      (planned, before) => this.read(testCase, planned, firstComparedStep(plan, before)),
     );
     return withPostedParts(this.posted, outputs);
   }
@@ -156,14 +159,23 @@ export class ScenarioReader {
   private async read(
     testCase: ScenarioCase,
     planned: PlannedExecution,
+    firstStep: number,
   ): Promise<ExecutionResult | null> {
     const request = plannedRequest(this.posted, testCase, planned);
     const postedExecution = this.posted.execute(request);
     if (postedExecution === undefined) return null;
     const execution = toExecution(postedExecution);
     if (planned.output === null) return { execution };
-    if (planned.output === "digests")
-      return { execution, output: await this.readDigests(testCase, request, execution) };
+    if (planned.output === "digests") {
+      const whole = await this.readDigests(testCase, request, execution);
+      const check = whole?.kind === "given" && firstStep > 0 ? whole.check : undefined;
+      if (check?.verdict !== "mismatch") return { execution, output: whole };
+      const { recheckPostedDigests } = await import("./posted_divergence.ts");
+      return {
+        execution,
+        output: await recheckPostedDigests(testCase, check, firstStep, this.context),
+      };
+    }
     const output = await (planned.output === "hash"
       ? this.readHash(testCase, request, execution)
       : readOptionalDump(execution));

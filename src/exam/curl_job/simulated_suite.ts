@@ -16,9 +16,9 @@ import {
   describeChoice,
 } from "../plan/auto_suite.ts";
 import {
-  comparesOnlyStates,
   countLeftOut,
   EVERY_OUTPUT,
+  followsOnlyCourse,
   listCandidateCases,
   planProbes,
   planSuite,
@@ -64,7 +64,7 @@ export async function verifySimulatedSuite(
     isAuto ? `${ENGINE_VERSION}-${suite.version}` : await suiteSha256(suite),
   );
   const allCases = [...new Set([...listCandidateCases(request), ...request.probes])];
-  const reader = new ScenarioReader(posted, allCases, request.without);
+  const reader = new ScenarioReader(context, allCases, request.without);
   if (posted.isPart) {
     // A partial post has too few outputs to show the program's capabilities, so only compare them.
     await reader.readAll(new Map(allCases.map((testCase) => [testCase, EVERY_OUTPUT])));
@@ -76,8 +76,8 @@ export async function verifySimulatedSuite(
     probeCases.map(({ outputs }) => outputs),
   );
   // Other clients choose what to post, and all of it is compared.
-  const isStateOnly = posted.isJob && !isAuto && comparesOnlyStates(lab, suite, request);
-  const plan = planSuite({ ...request, isStateOnly }, initialTally.probeResults);
+  const isCourseOnly = posted.isJob && !isAuto && followsOnlyCourse(lab, suite, request);
+  const plan = planSuite({ ...request, isCourseOnly }, initialTally.probeResults);
   const readCases = await reader.readAll(plan);
   if (posted.isPending) return null;
 

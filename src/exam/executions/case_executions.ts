@@ -16,6 +16,7 @@ import {
   type Output,
   sizeOfOutput,
 } from "./outputs.ts";
+import { beginsWithDigest } from "./printed_digests.ts";
 import { mayBeMissingFlag } from "./read_outputs.ts";
 import {
   hasTimedOut,
@@ -35,6 +36,10 @@ export interface PlannedCase extends Pick<CaseOutputs, "required" | "input" | "a
   readonly dumpsIfWrong?: boolean;
   /** Whether to ask for the digests too, once the hash or the dump has turned out wrong. */
   readonly digestsIfWrong?: boolean;
+  /** The first step whose digest decides the case. See {@link firstComparedStep}. */
+  readonly digestsFrom?: number;
+  /** Whether to find out if the program prints digests, although they don't decide the case. */
+  readonly triesDigests?: boolean;
   /**
    * Whether the case tests if the program supports, rejects or ignores the scenario's optional
    * flags.
@@ -90,6 +95,8 @@ export type ExecutionName =
   | (typeof REPEATS)[number]
   /** The dump once more, with perturbed memory. */
   | "perturbed"
+  /** With --digests, only to see whether the program prints any. */
+  | "tried-digests"
   /** With a flag that no program has. */
   | "unknown"
   /**
@@ -112,6 +119,15 @@ export type CaseExecutions = Readonly<Partial<Record<ExecutionName, ExecutionRes
 /** The execution that reveals the most about the final state. */
 export function stateIn({ dump, hash }: CaseExecutions): ExecutionResult | null | undefined {
   return [dump, hash].find((result) => result?.output?.kind === "given") ?? dump ?? hash;
+}
+
+/** The first step whose digest is compared. It takes all of them to locate a wrong final state. */
+export function firstComparedStep(
+  { digestsFrom = 0 }: Pick<PlannedCase, "digestsFrom">,
+  executions: CaseExecutions,
+): number {
+  const state = stateIn(executions)?.output;
+  return state?.kind === "given" && state.isExpected ? digestsFrom : 0;
 }
 
 /**
@@ -157,6 +173,7 @@ export function deriveCaseOutputs(
         ...outputs,
         digests: withIgnoredDigests(executions, optional("digests")),
         refusesFlags: ignoresFlags(executions),
+        ...(beginsWithDigest(executions["tried-digests"]?.execution) && { hasUnusedDigests: true }),
       }
     : {
         ...outputs,

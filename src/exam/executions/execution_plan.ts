@@ -67,6 +67,7 @@ export function planCase(
   ];
   if ((probed === undefined || probesEveryCase) && testCase.outputs.length > 1)
     atOnce.push("unknown");
+  if (testCase.triesDigests) atOnce.push("tried-digests");
   const together = isAtOnce ? planMissing(atOnce) : [];
   if (together.length > 0) return together;
   const outputs = deriveCaseOutputs(testCase, executions, probed);
@@ -97,6 +98,7 @@ function* followingExecutions(
     yield name;
     if (isDoubtful(testCase, executions, name) && !isDeclined(outputs[name])) yield "unknown";
   }
+  if (testCase.triesDigests && hasState(outputs) && !wantsDigests) yield "tried-digests";
   // Custom labs skip these extra runs. They perturb memory in every final-state execution, and the
   // exam reruns failures itself.
   if (testCase.scenario && dump?.kind === "given" && dump.isExpected) {
@@ -146,6 +148,8 @@ export function planExecution(testCase: PlannedCase, name: ExecutionName): Plann
       return planWith("dump");
     case "digests":
       return planWith("digests");
+    case "tried-digests":
+      return planWith(null, `${testCase.flags} --digests`);
     case "unknown":
       return planWith(null, `${flagsBesideUnknown(testCase)} ${UNKNOWN_FLAG}`.trim());
     case "bare":
@@ -201,8 +205,9 @@ export class OutputCollector {
     const outputs = wanted.outputs.filter(
       (name) => name === wanted.required || !this.without.includes(name),
     );
-    const digestsIfWrong = wanted.digestsIfWrong === true && !this.without.includes("digests");
-    const testCase = { ...wanted, outputs, digestsIfWrong };
+    const testCase = this.without.includes("digests")
+      ? { ...wanted, outputs, digestsIfWrong: false, triesDigests: false }
+      : { ...wanted, outputs };
     const executions = { ...known };
     for (;;) {
       const { isAtOnce, probed, probesEveryCase } = this;

@@ -106,6 +106,8 @@ export interface CaseOutputs extends Readonly<Partial<Record<OutputName, Output 
   readonly input?: "valid" | "invalid" | undefined;
   /** Whether a custom lab added --dump to the flags, which `lab.yaml` can turn off. */
   readonly assumesDumpFlag?: boolean | undefined;
+  /** Whether the program prints digests, which the case doesn't compare. */
+  readonly hasUnusedDigests?: true;
   /** The optional flags of the scenario, without dashes. */
   readonly flags?: readonly string[];
   /**

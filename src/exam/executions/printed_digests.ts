@@ -1,5 +1,7 @@
 import { textSha256 } from "../../base/sha256.ts";
 import { LineSplitter } from "../../base/text/line_splitter.ts";
+import { utf8Bytes } from "../../base/utf8_bytes.ts";
+import type { Feed } from "../../diagnose/digests/feed.ts";
 import { parseHashLine } from "../../labs/digests/digest_line.ts";
 import type { DigestsReport } from "../../report/runs/digests_report.ts";
 import type { DigestsCheck } from "../exam.ts";
@@ -69,6 +71,37 @@ export async function readPrintedDigests(execution: Execution): Promise<ReadDige
   return {
     output: { kind: "given", sha256: await textSha256(text), isExpected: null },
     list: { first: 0, words: text.match(/\w{64}/g) ?? [] },
+  };
+}
+
+export function beginsWithDigest(execution: Execution | undefined): boolean {
+  const digests = new PrintedDigests();
+  if (execution?.kind === "output") digests.push(execution.stdout);
+  return digests.lines > 0;
+}
+
+/**
+ * Decides wrong digests again, by their lines from step `from` on. `verify` compares lines with the
+ * whole run.
+ */
+export async function recheckFromStep(
+  from: number,
+  whole: DigestsCheck,
+  stdout: Uint8Array,
+  verify: (feed: Feed) => Promise<DigestsReport>,
+): Promise<DigestsCheck> {
+  const digests = new PrintedDigests();
+  const lines = (digests.push(stdout) + digests.finish()).split(/^/m).slice(from);
+  if (lines.length === 0 || digests.parseError !== null) return whole;
+  const report = await verify((push) => push(utf8Bytes(lines.join(""))));
+  return {
+    // Lines are `partial` if all are correct, and only those at the beginning are missing.
+    verdict: report.verdict === "partial" ? "match" : "mismatch",
+    expected_sha256: whole.expected_sha256,
+    actual_sha256: whole.actual_sha256,
+    ...locateWrongDigests(report),
+    extra_lines: digests.lines - report.steps,
+    from_step: from,
   };
 }
 

@@ -205,8 +205,8 @@ function crossLines(
 }
 
 function wrongDigestsLines(testCase: Case, renderOptions: RenderOptions): string[] {
-  const isCustomLab = testCase.report?.files !== undefined;
-  const { expected_sha256 = null, actual_sha256 = "" } = testCase.listing ?? {};
+  const { expected_sha256 = null, actual_sha256 = "", from_step } = testCase.listing ?? {};
+  const printsHash = testCase.report?.files === undefined && from_step === undefined;
   const hashes = [
     block("expected", expected_sha256 ?? "(not stored in a suite)"),
     block("actual", actual_sha256),
@@ -214,7 +214,7 @@ function wrongDigestsLines(testCase: Case, renderOptions: RenderOptions): string
   return indented([
     findingLine(describeWrongDigests(testCase), renderOptions.paint),
     ...renderBlocks([block("rerun", formatCaseCommand(testCase))], renderOptions),
-    ...renderBlocks(isCustomLab ? [] : asDetails(hashes, expected_sha256 === null), renderOptions),
+    ...renderBlocks(printsHash ? asDetails(hashes, expected_sha256 === null) : [], renderOptions),
   ]);
 }
 

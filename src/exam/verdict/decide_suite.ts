@@ -109,6 +109,7 @@ function addCaseToTally(tally: SuiteTally, outputs: CaseOutputs): SuiteTally {
   }
   compared.cases++;
   if (outputs.input === "valid") compared.has_inputs = true;
+  if (outputs.hasUnusedDigests) compared.has_unused_digests = true;
   for (const name of OUTPUT_NAMES) if (givenOutput(outputs, name)) compared[name]++;
   const state = givenOutput(outputs, "dump") ?? givenOutput(outputs, "hash");
   const isSame = tally.states === 0 || state?.sha256 === tally.onlyState?.sha256;

@@ -44,6 +44,15 @@ export function isFixedByCourse(state: Scenario): boolean {
   return run !== null && !isBeyondCourse(run);
 }
 
+/**
+ * The step from which the course determines every digest of a published scenario; null if there is
+ * none. Until a heal, the digests depend on which followers the program chooses to cut off.
+ */
+export function firstDigestFixedByCourse(scenario: Scenario): number | null {
+  if (scenario.lab.course?.fixes === "published-scenarios") return null;
+  return healBefore(scenario)?.step ?? 0;
+}
+
 /** Adds `beyond_course` to a report on a dump that the course doesn't determine. */
 export function courseMarkOfDump(scenario: Scenario): { beyond_course?: true } {
   return isBeyondCourse(scenario) ? { beyond_course: true } : {};

@@ -30,15 +30,51 @@ function exam(lab: string, program: string, ...more: string[]) {
 
 test.each([
   ["zab", []],
-  ["zab", ["--scenario", "D"]],
   ["raft", ["--scenario", "D"]],
   ["paxos", ["--scenario", "D"]],
-  ["kv", ["--scenario", "B"]],
-])("the published suite of %s neither runs nor suggests --digests: %j", async (lab, more) => {
-  const { program, ranDigests } = withOtherDigests(`${lab} none`);
-  const { code, stdout } = await exam(lab, program, ...more);
+])("the published suite of %s only says how to compare digests: %j", async (lab, more) => {
+  const { code, stdout } = await exam(lab, withOtherDigests(`${lab} none`).program, ...more);
+  expect([code, stdout]).toEqual([0, expect.stringContaining("add --require digests to compare")]);
+});
+
+test.each([
+  ["rejects", "exit 2"],
+  ["crashes on", "kill -SEGV $$"],
+  ["ignores", `exec ${mutantProgram("zab none")} --scenario D`],
+])("a program that %s --digests passes, and isn't told to compare them", async (_, reaction) => {
+  const text = `case "$*" in *--digests) ${reaction} ;; esac; exec ${mutantProgram("zab none")} "$@"`;
+  const program = script(temporaryFolder(), "port.sh", text);
+  const { code, stdout } = await exam("zab", program, "--scenario=D");
+  expect([code, stdout]).toEqual([0, expect.not.stringContaining("require digests")]);
+});
+
+test("--without digests never passes that flag", async () => {
+  const { program, ranDigests } = withOtherDigests("zab none");
+  const { code } = await exam("zab", program, "--scenario=D", "--without=digests");
   expect([code, ranDigests()]).toEqual([0, false]);
-  expect(stdout).not.toContain("--digests");
+});
+
+describe("the published suite of kv", () => {
+  const listingOf = async (program: string, id: string) => {
+    const { code, stdout } = await exam("kv", program, `--scenario=${id}`, "--format=json");
+    return { code, ...JSON.parse(stdout).cases[0].listing };
+  };
+
+  test("compares every digest of A, and those of B from the heal on", async () => {
+    const { program } = withOtherDigests("kv none");
+    expect(await listingOf(program, "A")).toMatchObject({ code: 1, first_step: 0 });
+    expect(await listingOf(program, "B")).toMatchObject({ code: 0, from_step: 1500 });
+  });
+
+  test("finds a broken heal at the heal, whichever followers are cut off", async () => {
+    const program = `${mutantProgram("kv heal-aliased-log")} --cut 1,2`;
+    expect(await listingOf(program, "B")).toMatchObject({ code: 1, first_step: 1500 });
+  });
+
+  test("uses every digest to locate a wrong final state", async () => {
+    const program = mutantProgram("kv value-unreduced");
+    expect(await listingOf(program, "B")).toMatchObject({ code: 1, first_step: 0 });
+  });
 });
 
 test.each([
@@ -101,13 +137,13 @@ describe("in the curl job", { tags: "integration" }, () => {
   afterAll(() => oracle.stop());
 
   test.each([
-    ["", 0, false],
-    ["digests", 1, true],
-  ])("with REQUIRE=%s, other digests give exit code %i", async (REQUIRE, code, isRun) => {
-    const { program, ranDigests } = withOtherDigests("zab none");
+    ["", 0, "set REQUIRE=digests to compare"],
+    ["digests", 1, "only the digests differ"],
+  ])("with REQUIRE=%s, other digests give exit code %i", async (REQUIRE, code, text) => {
+    const { program } = withOtherDigests("zab none");
     const env = { ORACLE: oracle.url, LAB: "zab", PROGRAM: program, REQUIRE };
     const job = await run("bash", [join(ROOT, "conformance/examples/post_dumps.sh")], { env });
-    expect([job.code, ranDigests()]).toEqual([code, isRun]);
+    expect([job.code, job.stdout]).toEqual([code, expect.stringContaining(text)]);
   });
 
   test("digests that another client posts are compared", async () => {

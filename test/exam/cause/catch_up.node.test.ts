@@ -98,7 +98,7 @@ describe("a wrong store", () => {
   integrationRows(2, [
     [["replica"], AUTO, "follower", {}],
     [["digests"], SHORT_PARTITION, "digests", {}],
-    [["digests"], kv.suites[0], "digests", WITH_DIGESTS],
+    [["digests"], kv.suites[0], "digests", {}],
   ])(
     "that supports only %j is caught if its bug outlasts the heal",
     async (has, suite, kind, options) => {

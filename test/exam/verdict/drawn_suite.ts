@@ -39,7 +39,9 @@ export async function byJob(answers, required: string[] = [], plan = EVERY_OUTPU
   const { result, requests } = await playJob(
     (flags) => answers.get(flags),
     (posted) =>
-      new ScenarioReader(posted, cases).readAll(new Map(cases.map((testCase) => [testCase, plan]))),
+      new ScenarioReader({ posted }, cases, []).readAll(
+        new Map(cases.map((testCase) => [testCase, plan])),
+      ),
   );
   const outputs = result.map((caseResult) => caseResult.outputs);
   return { ...decideSuite(outputs, { ...EMPTY_TALLY, required }), outputs, requests };

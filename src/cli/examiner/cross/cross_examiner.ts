@@ -1,7 +1,7 @@
 import { describeMissingFlags } from "../../../exam/answer/advice/advice.ts";
 import { afterSecondRun, decideCross } from "../../../exam/cross/decide_cross.ts";
 import { isCheckStopped } from "../../../exam/cross/shared_invariants.ts";
-import type { Case, Compared, Exam, GroupDifference } from "../../../exam/exam.ts";
+import type { Case, Compared, Exam, GroupDifference, OutputName } from "../../../exam/exam.ts";
 import {
   type Capabilities,
   commonCapabilities,
@@ -214,7 +214,7 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
         name,
       ),
     ]);
-    const min = (key: Exclude<keyof Compared, "large_run" | "has_inputs">) =>
+    const min = (key: OutputName | "cases" | "rejections") =>
       Math.min(...programs.map(({ tally }) => tally.compared[key]));
     const digests = Math.max(0, min("digests") - this.withOtherDigests.size);
     const compared = {

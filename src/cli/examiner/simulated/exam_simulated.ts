@@ -1,6 +1,6 @@
 import { summarizeCaseOutcomes } from "../../../exam/cause/case_findings.ts";
 import { buildChosenSuite, describeChoice } from "../../../exam/plan/auto_suite.ts";
-import { comparesOnlyStates, planSuite } from "../../../exam/plan/plan_suite.ts";
+import { followsOnlyCourse, planSuite } from "../../../exam/plan/plan_suite.ts";
 import { requestSuite } from "../../../exam/plan/suite_request.ts";
 import { knownCapabilities } from "../../../exam/verdict/decide_suite.ts";
 import { LARGE, SUITE_WITH_LARGE_RUN } from "../../../labs/expand_scenario.ts";
@@ -67,10 +67,9 @@ export async function prepareSimulatedExam(
     large: asked ? undefined : large,
     listAllCases: () => listAllCases(lab),
     async createPlanner(selected) {
-      const isStateOnly =
-        !commandLine.has("cross") &&
-        comparesOnlyStates(lab, suiteById(lab.suites, suite), settings);
-      return plannerOf({ ...(await requestSuite(lab, auto, selected, settings)), isStateOnly });
+      const isCourseOnly =
+        !commandLine.has("cross") && followsOnlyCourse(lab, suiteById(lab.suites, suite), settings);
+      return plannerOf({ ...(await requestSuite(lab, auto, selected, settings)), isCourseOnly });
     },
     commandOf: (program, { scenario }) => formatScenarioCommand(program, scenario),
     crossLab: async () =>

@@ -2,6 +2,7 @@ import { joinList } from "../../../base/text/lists.ts";
 import { plural } from "../../../base/text/plural.ts";
 import { SUITE_WITH_LARGE_RUN } from "../../../labs/expand_scenario.ts";
 import { AUTO } from "../../../labs/parts/auto_data.ts";
+import { IF_SPECIFICATION } from "../../../report/course/course_messages.ts";
 import { describeShiftCause } from "../../../report/diagnosis/shift_messages.ts";
 import type { ReportSummary, SuggestedStep } from "../../../report/report_summary.ts";
 import type { Report } from "../../../report/schema.ts";
@@ -123,9 +124,17 @@ export function remarkBlocks(exam: Exam): Block[] {
     block("ran", prose(decideExamStatus(exam) === "passed" ? describeAutoParts(exam) : null)),
     // Skipped outputs only weaken a pass, so a failing exam shows them only with --details.
     { ...leftOutBlock(exam), isDetail: exam.totals.failed > 0 },
-    block("compared", prose(compared, ...(compared ? describeInvariantCoverage(exam) : []))),
+    block(
+      "compared",
+      compared ? prose(compared, ...describeInvariantCoverage(exam), suggestDigests(exam)) : [],
+    ),
     untestedBlock(untestedIn(exam)),
   ];
+}
+
+function suggestDigests({ compared, is_curl_job }: Exam): string | null {
+  const step = is_curl_job ? "set REQUIRE=digests" : "add --require digests";
+  return compared?.has_unused_digests ? `${IF_SPECIFICATION}, ${step} to compare them too.` : null;
 }
 
 /** A custom lab's notes aren't marked as prose, because some of them end with a command. */

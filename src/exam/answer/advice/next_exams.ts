@@ -14,6 +14,7 @@ import {
   proseAround,
 } from "../../../report/text_parts/block.ts";
 import type { Exam } from "../../exam.ts";
+import { departsFromCourse } from "../../verdict/score.ts";
 
 /** Formats the command that runs the auto suite. The curl job gets a setting instead. */
 export function autoCommand(examined: ProgramUnderTest, programs = [examined.program]): string {
@@ -68,7 +69,7 @@ export function excuseBlock(
 function listStepsToSkipDigests(examined: ScoredProgram): string[] {
   const { program, is_curl_job, required, score } = examined;
   const steps = required?.includes("--digests") ? ["stop requiring them"] : [];
-  if (score?.suite.id === "published") return steps;
+  if (score?.suite.id === "published" && departsFromCourse(score)) return steps;
   if (is_curl_job) return [...steps, "set WITHOUT=digests"];
   return [...steps, program === "" ? "don't post the digests" : "add --without digests"];
 }
