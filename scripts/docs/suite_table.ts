@@ -1,5 +1,5 @@
 import { NO_SETTINGS } from "../../src/exam/executions/capabilities.ts";
-import { comparesOnlyStates } from "../../src/exam/plan/plan_suite.ts";
+import { followsOnlyCourse } from "../../src/exam/plan/plan_suite.ts";
 import { scoreVerdicts } from "../../src/exam/verdict/check_suite.ts";
 import { countKnownBugs, scoreDocument } from "../../src/exam/verdict/score.ts";
 import { LABS } from "../../src/labs/index.ts";
@@ -23,10 +23,10 @@ function formatMutationScores(lab: Lab, suite: Suite): [string, string] {
   const { mutation } = suite;
   if (mutation === null) return ["not tried", "not tried"];
   const { by_dump, by_listing, seen } = mutation;
-  const withDigests = comparesOnlyStates(lab, suite, NO_SETTINGS)
-    ? `${by_dump}/${seen} (${by_listing} with ${code("--require digests")})`
-    : `${by_listing}/${seen}`;
-  return [`${by_dump}/${seen}`, withDigests];
+  const condition = followsOnlyCourse(lab, suite, NO_SETTINGS)
+    ? ` with ${code("--require digests")}`
+    : "";
+  return [`${by_dump}/${seen}`, `${by_listing}/${seen}${condition}`];
 }
 
 /** The table in docs/reference/suites.md that shows what each suite catches. */
