@@ -43,6 +43,7 @@ const ODD = {
   listed: text("sha256=none&size=3"),
   named: text(`hash=${"3".repeat(64)}`),
   field: text("dump=all%20of%20it"),
+  upload: text('--own\r\nContent-Disposition: form-data; name="a"\r\n\r\n1\r\n--own--\r\n'),
   checksum: text(`${"2".repeat(64)}\n`),
   digits: Uint8Array.from(atob("0123456789abcdef"), (character) => character.charCodeAt(0)),
   record: text('{"id": "0123456789abcdef"}'),
@@ -314,4 +315,31 @@ test("a raw dump labelled as JSON is rejected, even after the same dump was acce
   expect((await post(ZAB, json({ dump: base64(dump) }))).status).toBe(200);
   const headers = { "Content-Type": "application/json", "Content-Length": `${dump.length}` };
   expect((await post(ZAB, { body: dump, headers })).status).toBe(400);
+});
+
+describe("a form that is sent as a raw dump", () => {
+  test.each([
+    [ZAB, "application/octet-stream"],
+    [ZAB, "application/octet-stream; boundary=cut"],
+    [ZAB, "text/plain"],
+    [INFERRED, "application/octet-stream"],
+  ])("is rejected at %s with the type %s", async (path, type) => {
+    const response = await post(path, typed(type, form([FILE, await zab()]).body));
+    expect(response.status).toBe(415);
+    expect(await response.text()).toContain("Content-Type must be multipart/form-data");
+  });
+
+  test("isn't confused with debug text that begins with dashes", async () => {
+    const body = new Blob(["--- dump ---\r\n", await zab()]);
+    const { answer } = await reportOf(ZAB, typed("application/octet-stream", body));
+    expect(answer).toContain("Debug text is printed");
+  });
+
+  test.each(["/v1/labs/odd/verify?scenario=upload", INFERRED])(
+    "may be a custom lab's dump at %s",
+    async (path) => {
+      const report = await reportOf(path, typed("application/octet-stream", ODD.upload));
+      expect(report.verdict).toBe("match");
+    },
+  );
 });

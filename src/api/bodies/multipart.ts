@@ -41,6 +41,12 @@ export function readParts(
   }
 }
 
+/** Whether bytes begin with a boundary and the headers of a form's part. */
+export function beginsLikeForm(bytes: Uint8Array): boolean {
+  const start = new TextDecoder().decode(bytes.subarray(0, HEADER_BYTES));
+  return /^--.+\r\n(.+\r\n)*?content-disposition: *form-data/i.test(start);
+}
+
 /** Decodes the content if it looks like a file name, sent instead of the file; otherwise null. */
 export function asFileName(bytes: Uint8Array): string | null {
   const text = bytes.length > 255 ? "" : new TextDecoder().decode(bytes);

@@ -9,6 +9,7 @@ import type { RequestRunContext } from "../capacity/request_run_context.ts";
 import { BYTES_TYPE, FORM_TYPE, JSON_TYPE, MULTIPART_TYPE } from "../http/media_type.ts";
 import { announcedBytes, BODY_CHUNK_BYTES, planBody, readBody } from "./body.ts";
 import { type HashField, URL_ENCODED_HASH } from "./hash_field.ts";
+import { beginsLikeForm } from "./multipart.ts";
 import { readSubmissionJson } from "./submission_json.ts";
 import { readWholeBody } from "./whole_body.ts";
 
@@ -81,6 +82,13 @@ export function extractPostedHash(
 ): string | null {
   if (hashField?.isIn(bytes)) return hashField.read(bytes);
   return mayBeHash ? hashInFile(bytes) : null;
+}
+
+/** Throws `unsupported-media-type` if a form was sent as a raw dump. */
+export function refuseRawForm({ isRaw }: PostedDump, bytes: Uint8Array): void {
+  if (!isRaw || !beginsLikeForm(bytes)) return;
+  const detail = `the body is a form, so Content-Type must be ${MULTIPART_TYPE}; let your HTTP client set this header`;
+  throw new Problem("unsupported-media-type", [{ header: "Content-Type", detail }]);
 }
 
 /**

@@ -11,7 +11,7 @@ import type { SuiteScenario } from "../../labs/parts/suite.ts";
 import { computeVersions } from "../../labs/version.ts";
 import { isReproduced } from "../../report/diagnosis/findings.ts";
 import { createLinesFeed } from "../bodies/lines_body.ts";
-import { extractPostedHash } from "../bodies/submission_body.ts";
+import { extractPostedHash, refuseRawForm } from "../bodies/submission_body.ts";
 import { getExpectedDump } from "../capacity/expected_store.ts";
 import type { RequestRunContext } from "../capacity/request_run_context.ts";
 import type { AppContext } from "../http/app_env.ts";
@@ -107,7 +107,11 @@ function createSimulatedRun(
       const actual: DumpOrHash = isHash
         ? posted
         : { feed: posted.feed, sha256: new StreamedDigest("sha-256") };
-      const hashIn = (bytes: Uint8Array) => (isHash ? null : extractPostedHash(posted, bytes));
+      const hashIn = (bytes: Uint8Array) => {
+        if (isHash) return null;
+        refuseRawForm(posted, bytes);
+        return extractPostedHash(posted, bytes);
+      };
       const context = { ...options, registry, runContext, origin, hashIn };
       const { report, findings } = await verifyWithFindings(expected, actual, context);
       const { submission } = findings;

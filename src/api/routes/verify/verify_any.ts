@@ -11,7 +11,11 @@ import {
   guessOf,
 } from "../../../report/runs/scenario_messages.ts";
 import type { Report } from "../../../report/schema.ts";
-import { extractPostedHash, readPostedSubmission } from "../../bodies/submission_body.ts";
+import {
+  extractPostedHash,
+  readPostedSubmission,
+  refuseRawForm,
+} from "../../bodies/submission_body.ts";
 import { getExpectedDump } from "../../capacity/expected_store.ts";
 import { servedLabs } from "../../http/custom_labs.ts";
 import { originOf } from "../../http/origin.ts";
@@ -59,6 +63,7 @@ export const verifyAny = defineEndpoint({
     }
     const customLabResponse = await verifyInCustomLabs(actual);
     if (customLabResponse !== null) return customLabResponse;
+    if (typeof posted !== "string" && typeof actual !== "string") refuseRawForm(posted, actual);
     // Imported on demand, because few requests need it.
     const { recogniseDump, recogniseHash } = await import(
       "../../../diagnose/recognition/recognise.ts"
