@@ -105,9 +105,10 @@ const TRANSFORM_BUGS: readonly BugDefinition<DumpTransform>[] = [
     title: "Newlines were translated",
     description: "Every 0A became 0D 0A.",
     effect: "One extra byte for every 0A, as in a count or counter of 10.",
-    cause: "A file opened in text mode on Windows, or a checkout that converts newlines.",
+    cause:
+      "A file opened in text mode on Windows, a terminal, or a checkout that converts newlines.",
     runbook: null,
-    fix: 'Open the file in binary mode ("wb", std::ios::binary). For stdout, call _setmode(_fileno(stdout), _O_BINARY). In FormData, append a Blob.',
+    fix: 'Run docker and ssh without -t, because a terminal translates newlines. On Windows, open the file in binary mode ("wb", std::ios::binary), or call _setmode(_fileno(stdout), _O_BINARY). In FormData, append a Blob.',
     variants: [withCarriageReturns],
   },
 ];
