@@ -19,7 +19,7 @@ function leadingTextLength(bytes: Uint8Array): number {
  * Whether bytes look like a log message. One or two characters without a newline could just as well
  * be a field.
  */
-function isMessage(bytes: Uint8Array): boolean {
+export function isMessage(bytes: Uint8Array): boolean {
   if (leadingTextLength(bytes) < bytes.length) return false;
   const text = new TextDecoder().decode(bytes);
   return !text.includes("\ufffd") && (text.length > 2 || text.includes("\n"));

@@ -1,6 +1,5 @@
-import { isObject } from "../../base/text/input_text.ts";
-import type { DumpObject } from "../../dumps/layout/read_dump.ts";
-import type { DivergenceSite, RunbookRow } from "../lab.ts";
+import type { DumpObject, DumpValue } from "../../dumps/layout/read_dump.ts";
+import type { DivergenceSite, Lab, RunbookRow } from "../lab.ts";
 import { EXTRA_BYTES, endsWithNewline } from "../parts/runbook.ts";
 
 /** Runbook rows for labs whose dump is a list of nodes. */
@@ -35,23 +34,31 @@ export function tooManyElections(
 /** A leader's role in every lab's dump. */
 export const LEADER_ROLE = 2;
 
-/** Replaces a row's advice if `field` is correct in every leader, so only followers are wrong. */
-export function onlyInFollowers(
-  field: string,
-  advice: string,
-): NonNullable<RunbookRow["exception"]> {
-  const formatValue = (value: unknown) => (isObject(value) ? Object.values(value) : value);
+/**
+ * Gives the lab's advice for followers if the field of this kind is correct in every leader. It
+ * replaces a row's advice, which also covers what only a leader does.
+ */
+export function adviseOnFollowers(
+  { follower_advice }: Lab,
+  { kind, readDumps }: DivergenceSite,
+): string | undefined {
+  // Reduce `nodes[].log_len` and `nodes[].log[].term` to `log`.
+  const field = kind.split(".")[1]?.replace(/(_len|\[\])$/, "") ?? "";
+  const advice = follower_advice?.[field];
+  const dumps = advice && readDumps?.();
+  if (!dumps) return undefined;
   const listLeaders = ({ nodes }: DumpObject) =>
     (nodes as readonly DumpObject[])
       .filter(({ role }) => role === LEADER_ROLE)
       .map((node) => `${node["id"]}: ${formatValue(node[field])}`)
       .join();
-  const matches = ({ readDumps }: DivergenceSite) => {
-    const dumps = readDumps?.();
-    const leaders = dumps ? listLeaders(dumps.expected) : "";
-    return !!dumps && leaders !== "" && leaders === listLeaders(dumps.actual);
-  };
-  return { advice: `The leader's ${field} is correct. ${advice}`, matches };
+  const leaders = listLeaders(dumps.expected);
+  const isCorrect = leaders !== "" && leaders === listLeaders(dumps.actual);
+  return isCorrect ? `The leader's ${field} is correct. ${advice}` : undefined;
+}
+
+function formatValue(value: DumpValue | undefined): string {
+  return typeof value === "object" ? `(${Object.values(value).map(formatValue)})` : String(value);
 }
 
 /** The row for a wrong node count. `source` varies: the course publishes it for only one lab. */

@@ -20,7 +20,7 @@ import { brokenRules, places, sameRules } from "./places.ts";
 import { protocolBugs } from "./protocol_bugs.ts";
 import { randomScenario } from "./random.ts";
 import { misreadings, start } from "./run.ts";
-import { runbook } from "./runbook.ts";
+import { followerAdvice, runbook } from "./runbook.ts";
 import { scope } from "./scope.ts";
 
 /** Dump sizes and hashes from docs/specification/paxos.md, "Published scenarios". */
@@ -72,6 +72,7 @@ export const paxos = defineLab({
   ),
   tracking,
   runbook,
+  follower_advice: followerAdvice,
   ...knownBugs(protocolBugs, encodingBugs),
   misreadings,
   invariants,

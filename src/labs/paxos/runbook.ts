@@ -27,6 +27,13 @@ const LEARNED_FEWER =
 const LEARNED_MORE =
   "If the count is too high, check that quorum, and that followers learn only from Decided.";
 
+export const followerAdvice = {
+  accepts:
+    "Followers store an Accept if b >= promised, and heartbeats resend undecided ones. Check that Accept is sent, delivered and applied.",
+  learned:
+    "Followers learn only from Decided, and ask for what they lack with CatchUp (from the first gap). Check that those are sent, delivered and applied.",
+};
+
 /** The course has no runbook for this lab, so all rows are Assay's. Specific rows come first. */
 export const runbook: readonly RunbookRow[] = [
   ...sharedRows,

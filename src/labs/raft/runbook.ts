@@ -3,7 +3,6 @@ import {
   matchKinds,
   nodeCountRow,
   nodeIdRow,
-  onlyInFollowers,
   trailingBytesRow,
 } from "../cluster/cluster_runbook.ts";
 import type { RunbookRow } from "../lab.ts";
@@ -13,6 +12,12 @@ const NO_VOTE = "Write the i64 -1, not 0, if the node hasn't voted.";
 const ENUM_VALUES = "Check the enum values (Follower = 0, Candidate = 1, Leader = 2)";
 const PAYLOAD =
   "The payloads are cmd-0, cmd-1 and so on (not p00), without a NUL; a no-op's is empty.";
+
+export const followerAdvice = {
+  commit_index:
+    "Followers learn of it from the next AppendEntries, even an empty one. Check that it is sent, delivered and applied. If their logs are wrong too, start with replication.",
+  log: "Every AppendEntries, even a heartbeat, carries the entries after next_index. Followers check prev_term, and truncate only at a conflict. A success sets next_index to match_index; a rejection decrements it and resends at once.",
+};
 
 /** The course has no runbook for this lab, so all rows are Assay's. */
 export const runbook: readonly RunbookRow[] = [
@@ -58,10 +63,6 @@ export const runbook: readonly RunbookRow[] = [
       "After propose and each successful reply, advance_commit commits up to the last current-term entry that a majority (counting the leader) has. Followers learn of it from the next AppendEntries, even an empty one. If the logs are wrong too, start with the schedule, how the loop finds the leader, and replication.",
     source: "assay",
     matches: matchKinds("nodes[].commit_index"),
-    exception: onlyInFollowers(
-      "commit_index",
-      "Followers learn of it from the next AppendEntries, even an empty one. Check that it is sent, delivered and applied. If their logs are wrong too, start with replication.",
-    ),
   },
   {
     id: "log_len",

@@ -1,3 +1,5 @@
+import { bytesOfHex } from "../../base/hex.ts";
+import { isMessage } from "../../diagnose/transport/stray_text.ts";
 import { AUTO } from "../../labs/parts/auto_data.ts";
 import { isEncodingOrTransport, isSure } from "../cause.ts";
 import { IF_SPECIFICATION } from "../course/course_messages.ts";
@@ -57,7 +59,9 @@ export function suggestAfterDump(
   // The advice about stderr applies only to labs, where the dump is a program's stdout.
   const isLabDump = files === undefined || provenance !== "given";
   const isUnexplained = !isExplained(summary) && !files?.elements && !files?.finding;
-  if (verdict === "trailing-bytes" && isLabDump && isUnexplained)
+  const endsInText =
+    verdict === "trailing-bytes" && isMessage(bytesOfHex(divergence?.actual_bytes ?? ""));
+  if (endsInText && isLabDump && isUnexplained)
     return textStep("Write only the dump to stdout, and all other output to stderr.");
   if (lacksExpectedDump(report)) return suggestExpectedDump(report);
   if (!isFromBuiltInLab(report)) {

@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { expected as computeExpected } from "../../../src/engine/expected.ts";
 import { verify } from "../../../src/engine/verify.ts";
 import { chooseAnswer } from "../../../src/exam/answer/choose_answer.ts";
@@ -6,10 +6,12 @@ import { REPORT_FORMATS } from "../../../src/exam/formats/formats.ts";
 import { examOfReport } from "../../../src/exam/verdict/exam_of.ts";
 import { scenarioById, scenarioOfFlags } from "../../../src/labs/define.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
+import { paxos } from "../../../src/labs/paxos/index.ts";
 import { raft } from "../../../src/labs/raft/index.ts";
 import { REGISTRY } from "../../../src/labs/registry.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
 import { renderText } from "../../../src/report/text.ts";
+import { dumpOf, partsOf } from "../../support/dump_parts.ts";
 import { runStore } from "../../support/simple_store.ts";
 
 const ORIGIN = "http://127.0.0.1:8787";
@@ -26,7 +28,9 @@ function examOf(report) {
 }
 
 test("a wrong zxid counter gets the value to reset it to", async () => {
-  const report = await check(scenarioById(zab, "A"), (dump) => dump.fill(6, 0x1d, 0x1e));
+  const report = await check(scenarioById(zab, "A"), (dump) =>
+    dump.fill(6, 0x1d, 0x1e).fill(6, 0x109, 0x10a),
+  );
   expect(renderText(report)).toMatch(/runbook .*reset its counter to 0.* has counter 1/);
 });
 
@@ -49,6 +53,55 @@ test("if only a Raft follower's commit_index lags, the advice omits the leader's
   const report = await check(scenarioById(raft, "A"), (dump) => dump.fill(1, 0x21, 0x22));
   expect(report.first_divergence.field).toBe("nodes[0].commit_index");
   expect(renderText(report)).toMatch(/runbook .*leader's commit_index is correct/);
+});
+
+describe.each([
+  { lab: zab, leader: 2, list: 0, field: "history" },
+  { lab: raft, leader: 1, list: 0, field: "log" },
+  { lab: paxos, leader: 1, list: 0, field: "accepts" },
+  { lab: paxos, leader: 1, list: 1, field: "learned" },
+])("if the last entry of $field is missing in $lab.id", ({ lab, leader, list, field }) => {
+  async function adviceIfMissingIn(ids: number[]) {
+    const report = await check(scenarioById(lab, "A"), (dump) => {
+      const parts = partsOf(lab, dump);
+      const nodes = parts.find(({ elements }) => elements).elements;
+      for (const id of ids) nodes[id].filter(({ elements }) => elements)[list].elements.pop();
+      return dumpOf(parts);
+    });
+    return report.first_divergence.corrected_advice;
+  }
+
+  test("only in a follower, the advice omits what the leader does", async () => {
+    const advice = await adviceIfMissingIn([0]);
+    expect(advice).toContain(`The leader's ${field} is correct.`);
+    expect(advice).not.toMatch(/schedule|quorum|propose\(\)/);
+  });
+
+  test("in the leader too, the row keeps its advice", async () => {
+    expect(await adviceIfMissingIn([0, leader])).toBeUndefined();
+  });
+});
+
+test.each([
+  ["too low", [0], "The leader's current_epoch is correct."],
+  ["too high", [2], "An epoch that is too high"],
+  ["byte-swapped", [0, 0, 0, 1], undefined],
+])("a follower's epoch that is %s gets the advice that fits", async (_, bytes, start) => {
+  const report = await check(scenarioById(zab, "A"), (dump) => {
+    dump.set(bytes, 0x11);
+    return dump;
+  });
+  expect(report.first_divergence.corrected_advice?.slice(0, start?.length)).toBe(start);
+});
+
+test.each([
+  ["zeros", Buffer.alloc(146), false],
+  ["more fields", Buffer.from("DSEZAB01\x03\0\0\0"), false],
+  ["a message", Buffer.from("finished in 3 ms\n"), true],
+])("%s after a correct dump are reported as extra bytes", async (_, extra, isText) => {
+  const report = await check(scenarioById(zab, "A"), (dump) => Buffer.concat([dump, extra]));
+  expect(renderText(report)).toContain("The dump is correct, but has extra bytes at the end");
+  expect(renderText(report).includes("all other output to stderr")).toBe(isText);
 });
 
 test("if only the leader differs, a report and an exam mention the order of a broadcast", async () => {
