@@ -72,6 +72,10 @@ export const runDivergenceSchema = z
       .describe(
         "Present if the course determines the expected state, not only Assay's specification",
       ),
+    is_forbidden_by_course: z
+      .literal(true)
+      .optional()
+      .describe("Present if this is a bug under the course's rules too"),
     scenarios: z.int().describe("The number of scenarios in which this goes wrong first"),
     case: z.string().optional().describe("The exam case that `command` runs, if any"),
     deadline: z

@@ -27,6 +27,8 @@ export interface FieldEvidence {
   readonly areEventsRight?: boolean;
   /** Whether the dump satisfies all invariants, such as sorted keys. */
   readonly isWellFormed?: boolean;
+  /** Whether the field's bytes show a wrong encoding, such as an unknown role. */
+  readonly isMisencoded?: boolean;
 }
 
 /**
@@ -50,7 +52,7 @@ export function ruleOfField(
   const fixed = fields[field.replace(/\[[^\]]*\]/g, "[]")] ?? fields[name];
   if (fixed !== undefined)
     return { paths: buildRulePath(fixed.filter((id) => !isCleared(lab, id, evidence))) };
-  if (causes.length === 0) return ruleOfIdleNode(lab, name, isFirst, role);
+  if (causes.length === 0) return ruleOfIdleNode(lab, name, isFirst, role, evidence);
 
   const changing = causes.filter(({ isChanging }) => isChanging);
   const activeFirst = causes.toSorted((a, b) => Number(b.isActive) - Number(a.isActive));
@@ -73,7 +75,7 @@ export function ruleOfField(
     taken &&
     pathsTo(anyOf(taken)).every(({ steps }) => steps.length === 0)
   )
-    return ruleOfIdleNode(lab, name, false, role);
+    return ruleOfIdleNode(lab, name, false, role, evidence);
   const paths = pathsTo(anyOf(entering), anyOf(sets[changed]), mentionsField)
     .map((path) => (entering !== undefined && entering === taken ? upToCondition(path) : path))
     .map((path) => withInputs(lab, path))
@@ -147,18 +149,30 @@ export function ruleOfLayout(lab: Lab, field: string): SuspectedRules {
 }
 
 /**
- * The suspected rules for a wrong field that no event changed: the encoding in the first step,
- * later the node's tick.
+ * The suspected rules for a wrong field that no event changed: the encoding, if the bytes show that
+ * or no rule sets the field, and otherwise the node's tick, if it can set the field.
  */
-function ruleOfIdleNode(lab: Lab, name: string, isFirst: boolean, role?: string): SuspectedRules {
-  const deadline = lab.timers?.[0]?.deadline;
-  if (isFirst || deadline === undefined) {
+function ruleOfIdleNode(
+  lab: Lab,
+  name: string,
+  isFirst: boolean,
+  role: string | undefined,
+  { isMisencoded }: FieldEvidence,
+): SuspectedRules {
+  const { resigning, sets = {} } = ruleStepsOf(lab);
+  const setters = sets[name.replace(/_len$/, "")];
+  if (isMisencoded || setters === undefined)
     return { paths: buildRulePath(stepsOfChange(lab.id, lab.layout_section ?? "", name)) };
-  }
-  const { resigning } = ruleStepsOf(lab);
+  const deadline = lab.timers?.[0]?.deadline;
+  // In the first step, the initial state and the encoding are as likely to be wrong as the tick.
+  if (isFirst || deadline === undefined) return { paths: [] };
   const isLeader = role !== undefined && lab.timers?.some((timer) => timer.role === role);
   if (name === lab.scope.state && isLeader && resigning) return { paths: buildRulePath(resigning) };
-  return { paths: pathsToEffect(lab, [lab.event_rules.tick], [comparesDeadline(deadline)]) };
+  const tick = [lab.event_rules.tick];
+  const [setting] = pathsToEffect(lab, tick, [anyOf(setters)], role);
+  return {
+    paths: setting?.steps.length ? pathsToEffect(lab, tick, [comparesDeadline(deadline)]) : [],
+  };
 }
 
 /**

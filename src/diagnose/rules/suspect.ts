@@ -67,13 +67,16 @@ export function pathsToEffect(
  * rule still gives a wrong result if one of them is wrong.
  */
 export function withInputs(lab: Lab, path: RulePath): RulePath {
-  const { hidden = [], sets = {} } = ruleStepsOf(lab);
+  const { hidden = [], sets = {}, events = {} } = ruleStepsOf(lab);
   const lastRuleSteps = stepsAtEnd(path);
   const leading = lastRuleSteps.slice(0, lastRuleSteps.findLastIndex(anyOf(path.steps)) + 1);
   const calling = path.steps.filter((id) => ruleOfStep(id) === path.rules.at(-2));
   const steps = [...leading, ...calling.flatMap((id) => stepOf(id) ?? [])];
   const isReadBy = (name: string, { id, names, condition }: RuleStep): boolean =>
-    names?.includes(name) === true && (condition !== undefined || !sets[name]?.includes(id));
+    names?.includes(name) === true &&
+    // The schedule reads parameters, even if a node has a field of the same name.
+    !(name in lab.parameters && events["injected"]?.includes(id)) &&
+    (condition !== undefined || !sets[name]?.includes(id));
   return { ...path, inputs: hidden.filter((name) => steps.some((step) => isReadBy(name, step))) };
 }
 

@@ -181,6 +181,7 @@ export class DivergenceFinder {
         around: [...group.around],
         command: group.command,
         is_foundation: group.is_foundation ?? false,
+        ...(group.isForbidden && { is_forbidden_by_course: true as const }),
         ...(group.is_digest && { is_digest: group.is_digest }),
         ...(group.digest_shift && { digest_shift: group.digest_shift }),
         ...(group.isFinal && { is_final: true as const }),

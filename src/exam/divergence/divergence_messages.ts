@@ -16,9 +16,10 @@ import {
 import { ruleOfField, ruleOfLayout, ruleOfSilentChange } from "../../diagnose/rules/field_rule.ts";
 import type { SuspectedRules } from "../../diagnose/rules/suspect.ts";
 import type { Lab } from "../../labs/lab.ts";
-import type { SilentProcedure } from "../../labs/parts/events.ts";
+import { isForbiddenByCourse, type SilentProcedure } from "../../labs/parts/events.ts";
 import { isMalformed } from "../../report/course/may_follow_course.ts";
 import { entrySuffix } from "../../report/diagnosis/entry_messages.ts";
+import { hasReversedField } from "../../report/diagnosis/runbook_line.ts";
 import { describeShift, wrongWidthIn } from "../../report/diagnosis/shift_messages.ts";
 import { wrongStringSuffix } from "../../report/diagnosis/string_messages.ts";
 import type { QuotedRule, RunDivergence } from "../../report/divergence_schema.ts";
@@ -67,6 +68,7 @@ export interface DivergenceDescription {
    * this is reported first.
    */
   readonly is_foundation?: true;
+  readonly isForbidden?: boolean;
   /** Whether the state is correct, and only its digest is wrong. */
   readonly is_digest?: true;
   readonly digest_shift?: RunDivergence["digest_shift"];
@@ -111,6 +113,7 @@ export function eventDivergence(
       ...shown,
       inputs: null,
       is_foundation: true,
+      isForbidden: isForbiddenByCourse(foundation),
     };
   }
   const wrong = wrongEvent(first);
@@ -351,11 +354,13 @@ export function stateDivergence(
   const names = lab.scope.columns.find(({ name }) => name === lab.scope.state)?.values;
   const taken = names?.find((name) => String(first.actual_value).startsWith(`${name} (`));
   const roles = { due: role, taken };
+  const isUnknownRole = field.endsWith(`.${lab.scope.state}`) && taken === undefined;
   const rival =
     timer === null
       ? ruleOfField(lab, field, causes, after === 0, before?.state, roles, {
           areEventsRight: hasEvents || isKept,
           isWellFormed: report.violations.length === 0,
+          isMisencoded: isUnknownRole || hasReversedField(report),
         })
       : ruleOfTimer(lab, timer.cause, String(timer.event["timer"]));
   const silent = procedures.find(({ changesDump }) => changesDump);

@@ -22,6 +22,7 @@ export function clusterPlaceSteps(lab: string, set: string, arrival: readonly Ru
   const steps = stepsIn(lab);
   return {
     splitmix64: [...arrival, ...kernel("splitmix64.b", "Ticks-and-messages.b")],
+    remainder: [...arrival, ...kernel("Ticks-and-messages.b")],
     delay: [...arrival, ...kernel("Ticks-and-messages.b")],
     deliver: steps("Cluster-loop.Deliver"),
     outage: steps("Cluster-loop.Deliver"),

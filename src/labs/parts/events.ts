@@ -1,4 +1,4 @@
-import type { GeneratorDefect } from "./generator.ts";
+import { type GeneratorDefect, SIGNED_SHIFTS } from "./generator.ts";
 
 /** The events that a simulation reports to its observer. */
 
@@ -185,4 +185,9 @@ export interface FoundationWatcher {
   take(event: Readonly<Record<string, unknown>>): void;
   /** Returns the most fundamental defect seen so far, or null. */
   defect(): FoundationDefect | null;
+}
+
+/** The course's splitmix64 is unsigned too, but its multiplier and delivery order may differ. */
+export function isForbiddenByCourse(defect: FoundationDefect | null): boolean {
+  return defect?.kind === "generator" && defect.does === SIGNED_SHIFTS;
 }

@@ -56,6 +56,8 @@ function mixWithSignedShifts(x: bigint): bigint {
   return BigInt.asUintN(64, z ^ shifted(z, 31n));
 }
 
+export const SIGNED_SHIFTS = "uses signed shifts, which copy the sign bit";
+
 const VARIANTS: readonly GeneratorVariant[] = [
   {
     does: "multiplies by its two constants in the wrong order",
@@ -75,7 +77,7 @@ const VARIANTS: readonly GeneratorVariant[] = [
   },
   { does: "doesn't add gamma", mix: mixer({ gamma: 0n }) },
   { does: "adds gamma twice", mix: mixer({ gamma: 2n * GAMMA }) },
-  { does: "uses signed shifts, which copy the sign bit", mix: mixWithSignedShifts },
+  { does: SIGNED_SHIFTS, mix: mixWithSignedShifts },
   ...(
     [
       [27n, 30n, 31n],

@@ -56,7 +56,8 @@ function isWrongByAnyRules(facts: CourseFacts): boolean {
   if (facts.hasCrashed || facts.hasMalformedHash || facts.hasOtherHash) return true;
   if (facts.hasInexcusableFinding) return true;
   const isImpossible = divergences.some(
-    (divergence) => divergence?.broken || divergence?.is_digest,
+    (divergence) =>
+      divergence?.broken || divergence?.is_digest || divergence?.is_forbidden_by_course,
   );
   return isImpossible || reports.some((report) => report && isWrongDump(withRebuiltDump(report)));
 }

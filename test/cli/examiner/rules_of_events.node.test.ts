@@ -7,7 +7,9 @@ import { ruleOfEvent } from "../../../src/diagnose/rules/event_rule.ts";
 import { eventDivergence } from "../../../src/exam/divergence/divergence_messages.ts";
 import { scenarioOfFlags } from "../../../src/labs/define.ts";
 import { findLab } from "../../../src/labs/index.ts";
+import { SIGNED_SHIFTS } from "../../../src/labs/parts/generator.ts";
 import { computeVersions } from "../../../src/labs/version.ts";
+import { mayFollowCourse } from "../../../src/report/course/may_follow_course.ts";
 import { quoteOf } from "../../../src/report/diagnosis/rule_quote.ts";
 import { eventsReport } from "../../../src/report/runs/events_report.ts";
 
@@ -124,4 +126,24 @@ test.each([
 test("nodes that tick in the wrong order get a quote from the cluster loop", async () => {
   const edit = (eventLog: string) => eventLog.replace(/^(.*\n.*\n)(.*\n.*\n)/, "$2$1");
   expect(await quoteFor("zab", edit, true)).toContain("on every node in ascending id");
+});
+
+test.each([
+  [{ kind: "generator", does: SIGNED_SHIFTS }, true],
+  [{ kind: "generator", does: "uses Vigna's first multiplier" }, false],
+  [{ kind: "generator", does: null }, false],
+  [null, false],
+])("the defect %j is a bug under the course's rules: %s", async (defect, isForbidden) => {
+  const lab = findLab("zab");
+  const scenario = scenarioOfFlags(lab, "--seed 1 --nodes 3 --rounds 300 --proposals 2");
+  const range = { from: 0, until: scenario.steps };
+  const options = { bugs: [{ bug: "vigna-constant", variant: 0 }] };
+  const bytes = Buffer.from([...streamEventLog(scenario, range, { options })].join(""));
+  const findings = await checkEvents(scenario, range, async (push) => push(bytes));
+  const foundation = defect && { ...findings.foundation, ...defect };
+  const report = eventsReport({ ...findings, foundation }, await computeVersions(lab), null);
+  expect(report.beyond_course).toBe(isForbidden ? undefined : true);
+  expect(eventDivergence(lab, report.first_difference).isForbidden ?? false).toBe(isForbidden);
+  const divergences = [isForbidden ? { is_forbidden_by_course: true } : {}];
+  expect(mayFollowCourse({ beyond_course: true, divergences }, [])).toBe(!isForbidden);
 });

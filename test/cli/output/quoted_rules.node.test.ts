@@ -63,6 +63,50 @@ test("a leader that steps down without a message breaks the rule for stepping do
   expect(ruleFor("Follower")).toBe('raft.md, "on_tick"');
 });
 
+test.each([
+  ["zab", "last_zxid.epoch", "Following", false, {}, undefined],
+  ["zab", "history_len", "Leading", false, {}, undefined],
+  ["zab", "accepted_epoch", "Looking", false, {}, "on_tick"],
+  ["raft", "log_len", "Follower", false, {}, undefined],
+  ["raft", "log_len", "Leader", false, {}, "on_tick"],
+  ["raft", "current_term", "Follower", false, {}, "on_tick"],
+  ["paxos", "learned_len", "Leader", false, {}, undefined],
+  ["zab", "role", "Looking", true, {}, undefined],
+  ["zab", "role", "Looking", true, { isMisencoded: true }, "Canonical dump"],
+  ["zab", "role", "Following", false, { isMisencoded: true }, "Canonical dump"],
+  ["zab", "id", "Looking", true, {}, "Canonical dump"],
+])(
+  "%s: the %s of an idle %s (first tick: %s, evidence: %j) quotes %s",
+  (id, field, role, isFirst, evidence, section) => {
+    const rules = ruleOfField(
+      findLab(id),
+      `nodes[1].${field}`,
+      [],
+      isFirst,
+      { role },
+      {},
+      evidence,
+    );
+    expect(ruleWith(rules)?.section).toBe(section && `${id}.md, "${section}"`);
+  },
+);
+
+test.each([
+  ["paxos", ["paxos#Cluster-loop.Schedule"], []],
+  ["paxos", ["paxos#on_tick.Leader.3"], ["proposals"]],
+  ["zab", ["zab#Cluster-loop.Inject"], ["established"]],
+])("in %s, the hidden values that %j reads are %j", (id, steps, hidden) => {
+  expect(withInputs(findLab(id), buildRulePath(steps)[0]).inputs).toEqual(hidden);
+});
+
+test.each(["zab", "raft", "paxos"])("%s: a wrong remainder isn't blamed on splitmix64", (id) => {
+  const lab = findLab(id);
+  const { where, section } = lab.misreadings.find(({ id }) => id === "random-of-floored");
+  expect(where).toBe("remainder");
+  const { lines } = quoteOfCause(id, { bug: null, changes: [{ section, word: where }] });
+  expect(lines.join(" ")).toContain("% 3");
+});
+
 test("a rule is found by its effect, even if that effect is in a called procedure", () => {
   const sought = leading('zab.md, "Ack{z}"', "zab#try_commit.d");
   expect(ruleWith(sought)).toMatchObject({
