@@ -1,3 +1,4 @@
+import { LIMITS } from "../base/limits.ts";
 import { shorten, visible } from "../report/text_parts/visible.ts";
 import type { Case, Exam, Outcome } from "./exam.ts";
 
@@ -11,6 +12,8 @@ const NAME_LENGTH = 200;
  * --details.
  */
 export const LISTED_CASES = 50;
+
+export const UNDIAGNOSED_NOTE = `not diagnosed: only the first ${LIMITS.diagnosed_cases} failures are diagnosed`;
 
 export function formatName(name: string): string {
   return visible(shorten(name, NAME_LENGTH));

@@ -1,6 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import type { CaseInput } from "../../custom_labs/cases/read_cases.ts";
-import { isBad, isDigestsFailure } from "../../exam/case_facts.ts";
+import { isBad, isDigestsFailure, UNDIAGNOSED_NOTE } from "../../exam/case_facts.ts";
 import type { CaseFindings } from "../../exam/cause/case_findings.ts";
 import type { Case, Exam } from "../../exam/exam.ts";
 import type { ShownFields } from "../../exam/executions/case_sides.ts";
@@ -327,12 +327,14 @@ async function decideRuns<TCase extends NamedCase>(
     const [testCase, dump] = [cases[index] as TCase, dumps.get(index)];
     const result = caseOfRun(testCase.name, run, verdicts[at]);
     if (interruption?.isOver) {
-      results.set(index, withoutDiagnosis(examiner, result, "the exam was interrupted"));
+      results.set(
+        index,
+        withoutDiagnosis(examiner, result, "not diagnosed: the exam was interrupted"),
+      );
     } else if (dump !== undefined && isAmongFirst(index, dumps)) {
       results.set(index, await withDiagnosis(examiner, testCase, result, dump));
     } else {
-      const why = `only the first ${LIMITS.diagnosed_cases} failures are diagnosed`;
-      results.set(index, withoutDiagnosis(examiner, result, why));
+      results.set(index, withoutDiagnosis(examiner, result, UNDIAGNOSED_NOTE));
     }
   }
   return { results, tally };
@@ -360,7 +362,7 @@ export async function withDiagnosis<TCase>(
     return await examiner.diagnose(testCase, result, dump);
   } catch (error) {
     if (!(error instanceof OracleError)) throw error;
-    return withoutDiagnosis(examiner, result, error.message);
+    return withoutDiagnosis(examiner, result, `not diagnosed: ${error.message}`);
   }
 }
 
@@ -372,7 +374,7 @@ function withoutDiagnosis<TCase>(examiner: Examiner<TCase>, result: Case, why: s
   const { outcome, report, note } = result;
   if (examiner.diagnose === undefined || isDigestsFailure(result)) return result;
   if (outcome !== "failed" || report?.diagnosis !== null) return result;
-  return { ...result, note: joinedNotes(note, `not diagnosed: ${why}`) };
+  return { ...result, note: joinedNotes(note, why) };
 }
 
 /** Runs and decides one more case after `examineAll`. Returns null if the exam has stopped. */

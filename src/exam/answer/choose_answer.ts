@@ -11,10 +11,11 @@ import {
   withProgress,
 } from "../../report/report_summary.ts";
 import type { Report } from "../../report/schema.ts";
-import { isBad, isDigestsFailure } from "../case_facts.ts";
+import { isBad, isDigestsFailure, UNDIAGNOSED_NOTE } from "../case_facts.ts";
 import { hasOneCause } from "../cause/conclusion.ts";
 import { hasWrongPublishedHash, rankFailures } from "../cause/rank_failures.ts";
 import type { Case, Exam, ProgramsExam } from "../exam.ts";
+import { joinedNotes } from "../verdict/decide_case.ts";
 import { isSingleReport } from "../verdict/exam_of.ts";
 import { decideExamStatus, listExamFailures } from "../verdict/exam_status.ts";
 import type { Answer } from "./answer.ts";
@@ -213,5 +214,10 @@ function withCaseSummary(
   const next = advisesLikeExam(exam)
     ? (suggestPassingPeer(exam, testCase, programs) ?? caseSummary.next)
     : null;
-  return { ...testCase, summary: withoutCourseLine({ ...caseSummary, causes, next }) };
+  // Beside the exam's cause, it doesn't matter whether this case was diagnosed.
+  const notes = testCase.note?.split("; ") ?? [];
+  const note = joinedNotes(
+    ...notes.filter((text) => lead.causes.length === 0 || text !== UNDIAGNOSED_NOTE),
+  );
+  return { ...testCase, note, summary: withoutCourseLine({ ...caseSummary, causes, next }) };
 }

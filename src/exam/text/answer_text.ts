@@ -136,7 +136,6 @@ export function renderOverview(
 export function renderRemarks(
   answers: readonly Answer[],
   renderOptions: RenderOptions = {},
-  hasScore = true,
 ): string[] {
   const { paint = UNPAINTED } = renderOptions;
   const [answer] = answers;
@@ -148,7 +147,7 @@ export function renderRemarks(
     );
     return [...renderBlocks(shared, { paint }), ...adviceLines(answers, paint)];
   }
-  const { exam, leadKind, layout, lead, next } = answer;
+  const { exam, status, leadKind, layout, lead, next } = answer;
   const { score, conclusion } = exam;
   // The score counts the bugs that passing cases rule out. That is meaningless if the program is
   // nondeterministic or follows different rules.
@@ -165,7 +164,8 @@ export function renderRemarks(
     ...(hasFailed(answer) ? [] : next),
   ];
   const largeRun = exam.cases.find(({ name }) => name === `${exam.lab}/${LARGE}`);
-  const scoreLines = score !== null && isScored && hasScore ? scoreLine(score, largeRun) : [];
+  const scoreLines =
+    score !== null && status === "passed" && isScored ? scoreLine(score, largeRun) : [];
   return [
     ...scoreLines.map((line) => paint("prose", line)),
     ...renderBlocks(blocks, renderOptions),

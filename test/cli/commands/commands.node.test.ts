@@ -543,7 +543,7 @@ describe("assay exam", () => {
     const { code, stdout } = await exam(HALF_WRONG, "--fail-fast --jobs 1 --details");
     expect(code).toBe(1);
     expect(stdout).toMatch(/^zab\/A +passed\nzab\/B +failed .*\n\n/m);
-    expect(stdout).toContain("Passing 1 of 6 scenarios in the published suite rules out ");
+    expect(stdout).not.toContain("rules out");
     expect(stdout).toMatch(/\n1 passed, 1 failed, 0 in trouble, 4 not run\n$/);
     const json = await exam(HALF_WRONG, "--fail-fast --jobs 1 --format json");
     expect(examSchema.parse(JSON.parse(json.stdout))).toMatchObject({ not_run: 4 });

@@ -156,9 +156,11 @@ test.for<[string, Uint8Array, Setup, string, string | undefined]>([
     'Row "num_bids": Remove filled bids.',
   ],
 ])("a report on %s blames no correct field", async ([, dump, setup, verdict, row]) => {
-  const text = renderText(await check(dump, setup));
+  const report = await check(dump, setup);
+  const [text, details] = [renderText(report), renderText(report, undefined, true)];
+  const rowIn = (shown: string) => /^ {2}runbook +(.*)/m.exec(shown)?.[1];
   expect(text).toContain(`: ${verdict}`);
-  expect(/^ {2}runbook +(.*)/m.exec(text)?.[1]).toBe(row);
+  expect([rowIn(text), rowIn(details)]).toEqual([row === SHIFTED ? undefined : row, row]);
   expect(text).not.toContain("  differs ");
 });
 

@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { isOldReport } from "../../../src/cli/output/files/recognise_report.ts";
+import { UNDIAGNOSED_NOTE } from "../../../src/exam/case_facts.ts";
 import { stateDivergence } from "../../../src/exam/divergence/divergence_messages.ts";
 import type { Compared, Exam, RunFailure } from "../../../src/exam/exam.ts";
 import { classifyRunFailure } from "../../../src/exam/executions/ending.ts";
@@ -90,7 +91,7 @@ describe("the large run", () => {
   test("keeps the log from claiming a pass of the suite if it crashed", () => {
     const large = caseOf("zab/large", "trouble", { trouble: runFailure("crashed", "boom") });
     const exam = examOf([...PASSES, large], { ...auto, compared: compared("compared") });
-    expect(lineOf(exam, "Passing")).toMatch(/^Passing 6 of 7 scenarios in the auto suite /);
+    expect(lineOf(exam, "Passing")).toBeUndefined();
   });
 
   test.each(["auto", "thorough"])("is listed as not compared for the %s suite", (suite) => {
@@ -199,4 +200,17 @@ test("a log that starts with the score is recognised as a report, in either word
     writeFileSync(join(folder, "log"), log);
     expect(isOldReport(join(folder, "log"))).toBe(true);
   }
+});
+
+test.each([
+  ["a known encoding", false],
+  ["a wrong published dump", true],
+])("with %s, the log says that a case wasn't diagnosed: %s", async (mistake, isSaid) => {
+  const exam = await examByJob({ rules: "assay", mistake, outputs: ["dump"] });
+  const cases = exam.cases.map((testCase) =>
+    testCase.outcome === "failed" ? { ...testCase, note: `slow; ${UNDIAGNOSED_NOTE}` } : testCase,
+  );
+  const log = renderExamText({ ...exam, cases });
+  expect(log).toMatch(/note +slow/);
+  expect(log.includes("not diagnosed")).toBe(isSaid);
 });
