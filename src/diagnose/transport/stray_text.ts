@@ -19,7 +19,7 @@ function leadingTextLength(bytes: Uint8Array): number {
  * Whether bytes look like a log message. One or two characters without a newline could just as well
  * be a field.
  */
-export function isMessage(bytes: Uint8Array): boolean {
+export function isLogMessage(bytes: Uint8Array): boolean {
   if (leadingTextLength(bytes) < bytes.length) return false;
   const text = new TextDecoder().decode(bytes);
   return !text.includes("\ufffd") && (text.length > 2 || text.includes("\n"));
@@ -39,9 +39,9 @@ export function strayTextMatcher(output: Uint8Array): (dump: Uint8Array) => bool
     const [before, after] = [output.subarray(0, start), output.subarray(end)];
     // Text that only repeats the dump's start, such as its magic, was probably written twice.
     if (start > 0 && areEqual(before, dump.subarray(0, start))) return false;
-    if (start > 0) return isMessage(before) && (after.length === 0 || isMessage(after));
+    if (start > 0) return isLogMessage(before) && (after.length === 0 || isLogMessage(after));
     // A lone line ending is `trailing-newline` or `trailing-crlf` instead (transports.ts).
-    return isMessage(after) && !["\n", "\r\n"].some((line) => areEqual(after, utf8Bytes(line)));
+    return isLogMessage(after) && !["\n", "\r\n"].some((line) => areEqual(after, utf8Bytes(line)));
   };
 }
 
@@ -73,5 +73,5 @@ export function withoutLeadingText(
   // Use the last occurrence, because the message itself may mention the magic.
   const index = Math.max(0, ...magics.map((magic) => text.lastIndexOf(magic)));
   const before = utf8Bytes(text.slice(0, index));
-  return isMessage(before) ? output.subarray(before.length) : null;
+  return isLogMessage(before) ? output.subarray(before.length) : null;
 }

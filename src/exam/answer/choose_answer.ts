@@ -215,9 +215,8 @@ function withCaseSummary(
     ? (suggestPassingPeer(exam, testCase, programs) ?? caseSummary.next)
     : null;
   // Beside the exam's cause, it doesn't matter whether this case was diagnosed.
-  const notes = testCase.note?.split("; ") ?? [];
-  const note = joinedNotes(
-    ...notes.filter((text) => lead.causes.length === 0 || text !== UNDIAGNOSED_NOTE),
-  );
+  const details = joinedNotes(...(testCase.detail_notes ?? []));
+  const isMoot = lead.causes.length > 0 && testCase.note === joinedNotes(details, UNDIAGNOSED_NOTE);
+  const note = isMoot ? details : testCase.note;
   return { ...testCase, note, summary: withoutCourseLine({ ...caseSummary, causes, next }) };
 }

@@ -1,5 +1,5 @@
 import { bytesOfHex } from "../../base/hex.ts";
-import { isMessage } from "../../diagnose/transport/stray_text.ts";
+import { isLogMessage } from "../../diagnose/transport/stray_text.ts";
 import { AUTO } from "../../labs/parts/auto_data.ts";
 import { isEncodingOrTransport, isSure } from "../cause.ts";
 import { IF_SPECIFICATION } from "../course/course_messages.ts";
@@ -60,7 +60,7 @@ export function suggestAfterDump(
   const isLabDump = files === undefined || provenance !== "given";
   const isUnexplained = !isExplained(summary) && !files?.elements && !files?.finding;
   const endsInText =
-    verdict === "trailing-bytes" && isMessage(bytesOfHex(divergence?.actual_bytes ?? ""));
+    verdict === "trailing-bytes" && isLogMessage(bytesOfHex(divergence?.actual_bytes ?? ""));
   if (endsInText && isLabDump && isUnexplained)
     return textStep("Write only the dump to stdout, and all other output to stderr.");
   if (lacksExpectedDump(report)) return suggestExpectedDump(report);

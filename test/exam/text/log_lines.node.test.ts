@@ -207,10 +207,11 @@ test.each([
   ["a wrong published dump", true],
 ])("with %s, the log says that a case wasn't diagnosed: %s", async (mistake, isSaid) => {
   const exam = await examByJob({ rules: "assay", mistake, outputs: ["dump"] });
-  const cases = exam.cases.map((testCase) =>
-    testCase.outcome === "failed" ? { ...testCase, note: `slow; ${UNDIAGNOSED_NOTE}` } : testCase,
-  );
-  const log = renderExamText({ ...exam, cases });
-  expect(log).toMatch(/note +slow/);
-  expect(log.includes("not diagnosed")).toBe(isSaid);
+  for (const detail_notes of [[], ["the field is unknown"]]) {
+    const note = [...detail_notes, UNDIAGNOSED_NOTE].join("; ");
+    const cases = exam.cases.map((testCase) =>
+      testCase.outcome === "failed" ? { ...testCase, note, detail_notes } : testCase,
+    );
+    expect(renderExamText({ ...exam, cases }).includes("not diagnosed")).toBe(isSaid);
+  }
 });
