@@ -8,6 +8,7 @@ import { simulate } from "../../src/labs/expected.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import { failingScenariosOf } from "../../src/labs/parts/suite.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
+import { chooseAdvice } from "../../src/report/dump/dump_advice.ts";
 import { renderText, summarizeWithNextStep } from "../../src/report/text.ts";
 import { withAnswer } from "../../src/report/with_answer.ts";
 import { dumpWith } from "../support/bugs.ts";
@@ -49,10 +50,11 @@ describe.each(LABS)("the dumps of the known bugs of $id", (lab) => {
       expect(text).toContain(`cause     ${report.cause.certainty}: ${report.cause.title}`);
 
       const labels = labelsOf(text);
-      expect(labels.filter((label) => label === "runbook")).toHaveLength(1);
+      const isShifted = chooseAdvice(report, summarizeWithNextStep(report)).runbook === "shifted";
+      expect(labels.filter((label) => label === "runbook")).toHaveLength(isShifted ? 0 : 1);
       expect(text).not.toMatch(/^ +runbook .*(\n {12}|row ".*row ")/im);
       expect(labels.join(" ")).toMatch(
-        /^(size )?(entry )?([0-9a-f]{8} )?runbook (leader )?(broken )?(progress )?cause/,
+        /^(size )?(entry )?([0-9a-f]{8} )?(runbook )?(leader )?(broken )?(progress )?cause/,
       );
       if (labels.includes("fix")) expect(text).not.toMatch(/^ {2}(effect|harm|next) /m);
       expect(labels.includes("size")).toBe(report.actual.size_bytes !== report.expected.size_bytes);

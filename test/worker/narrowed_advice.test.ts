@@ -41,7 +41,7 @@ test("if a single node passes, only an epoch that is too high points to repeated
   const tooHigh = await adviceFor("zab", { A: { [EPOCH]: 9 } }, "A");
   expect(tooHigh).toMatch(/repeated elections.*send and adopt/);
   expect(tooHigh).not.toMatch(/formula|add 1/);
-  expect(await adviceFor("zab", { A: { [EPOCH]: 0 } }, "A")).toMatch(/must add 1/);
+  expect(await adviceFor("zab", { A: { [EPOCH]: 0 } }, "A")).not.toMatch(/elections/);
 });
 
 test("a wrong epoch in last_zxid isn't blamed on the counter", async () => {

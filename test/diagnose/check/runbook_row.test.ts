@@ -164,6 +164,8 @@ describe.each(LABS.map(({ id }) => id))("%s", (id) => {
           if (row.source === "published" || !corrected_advice)
             expect(details).toContain(`"${row.where}": ${row.published_text ?? row.text}\n`);
         expect(details).toContain(`: ${corrected_advice ?? culprit.text}\n`);
+        // Extra bytes have a cause, which replaces the advice.
+        if (kind === "end_of_dump") continue;
         // The short report cites one row, preferably the published one, but gives the advice of the
         // most specific row.
         const short = renderText(withoutParseError(report));
@@ -189,9 +191,7 @@ test.each([
   "in %s, %s changed by %i gets the advice for extra elections: %s",
   async (id, kind, by, isHigh) => {
     const report = await reportOnChange(id, kind, by);
-    const { culprit, corrected_advice } = report.first_divergence;
-    expect(corrected_advice !== undefined).toBe(isHigh);
-    expect(describeRunbook(report).includes(culprit.text)).toBe(!isHigh);
+    expect(describeRunbook(report).includes("or from extra elections")).toBe(isHigh);
   },
 );
 
@@ -234,7 +234,7 @@ test("history entries in a different order have only the published row", async (
   wrong.set(b.bytes, a.offset);
   const report = await reportOn(scenario, wrong);
   expect(idsOf(report)).toEqual(["history-entry", "history-entry"]);
-  expect(describeRunbook(report)).toMatch(/^Row "inside a history entry".*: A history lists/);
+  expect(describeRunbook(report)).toMatch(/^Row "inside a history entry".*: The leader's history/);
 });
 
 test("if the bytes show the cause, the line says where the row's advice is", async () => {

@@ -86,7 +86,7 @@ describe("without --as, encoded bytes are compared as text, with a hint to decod
     [
       "0A 02 08 03",
       "0D 0A 02 08 03",
-      'decoded with --as hex, the only difference is this damage: Newlines were translated. Every 0A became 0D 0A. Usual cause: a file opened in text mode on Windows, or a checkout that converts newlines. Open the file in binary mode ("wb", std::ios::binary). For stdout, call _setmode(_fileno(stdout), _O_BINARY). In FormData, append a Blob.',
+      'decoded with --as hex, the only difference is this damage: Newlines were translated. Every 0A became 0D 0A. Usual cause: a file opened in text mode on Windows, a terminal, or a checkout that converts newlines. Run docker and ssh without -t, because a terminal translates newlines. On Windows, open the file in binary mode ("wb", std::ios::binary), or call _setmode(_fileno(stdout), _O_BINARY). In FormData, append a Blob.',
     ],
     [
       "[0 4 8]",
