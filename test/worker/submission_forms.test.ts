@@ -329,6 +329,12 @@ describe("a form that is sent as a raw dump", () => {
     expect(await response.text()).toContain("Content-Type must be multipart/form-data");
   });
 
+  test("is rejected if its part is an attachment, as curl sends it with another type", async () => {
+    const head = '--cut\r\nContent-Disposition: attachment; name="dump"\r\n\r\n';
+    const body = new Blob([head, await zab(), "\r\n--cut--\r\n"]);
+    expect((await post(ZAB, typed("application/octet-stream", body))).status).toBe(415);
+  });
+
   test("isn't confused with debug text that begins with dashes", async () => {
     const body = new Blob(["--- dump ---\r\n", await zab()]);
     const { answer } = await reportOf(ZAB, typed("application/octet-stream", body));

@@ -44,7 +44,7 @@ export function readParts(
 /** Whether bytes begin with a boundary and the headers of a form's part. */
 export function beginsLikeForm(bytes: Uint8Array): boolean {
   const start = new TextDecoder().decode(bytes.subarray(0, HEADER_BYTES));
-  return /^--.+\r\n(.+\r\n)*?content-disposition: *form-data/i.test(start);
+  return /^--.+\r\n(.+\r\n)*?content-disposition:/i.test(start);
 }
 
 /** Decodes the content if it looks like a file name, sent instead of the file; otherwise null. */
