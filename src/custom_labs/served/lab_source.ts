@@ -2,7 +2,7 @@ import type { Lab } from "../../labs/lab.ts";
 import { findLabByMagic, type Registry } from "../../labs/lab_entry.ts";
 import { AUTO } from "../../labs/parts/auto_data.ts";
 import type { Suite } from "../../labs/parts/suite.ts";
-import { AUTO_SUITES } from "../../labs/registry.ts";
+import { AUTO_SUITES, REGISTRY } from "../../labs/registry.ts";
 import { type CustomLab, goldenFile } from "../custom_lab.ts";
 
 /**
@@ -31,6 +31,16 @@ export async function withSource(lab: CustomLab, registry: Registry): Promise<La
   return { ...lab, source: sources.get(lab.cases) ?? null };
 }
 
+/**
+ * Finds the source of a lab that still has the exported layout's id; otherwise null. Magic bytes
+ * alone don't prove an export, because a hand-written lab may record the same program.
+ */
+export async function findExportSource(lab: CustomLab): Promise<Lab | null> {
+  if (!REGISTRY.some(({ id }) => id === lab.layoutId)) return null;
+  const { source } = await withSource(lab, REGISTRY);
+  return source?.lab.id === lab.layoutId ? source.lab : null;
+}
+
 async function findSource(customLab: CustomLab, registry: Registry): Promise<LabSource | null> {
   const { hasInputs, layoutId, manifest, files } = customLab;
   if (hasInputs) return null;
@@ -49,8 +59,8 @@ async function findSource(customLab: CustomLab, registry: Registry): Promise<Lab
  * Finds the suite that best matches the case names. A majority of its scenarios suffices, because
  * teams remove cases and suites grow.
  */
-async function closestSuite(lab: Lab, { cases }: CustomLab): Promise<LabSource["suite"]> {
-  const names = new Set(cases.map(({ name }) => name));
+async function closestSuite(lab: Lab, { ownCases }: CustomLab): Promise<LabSource["suite"]> {
+  const names = new Set(ownCases.map(({ name }) => name));
   const scoreOf = (ids: readonly string[]) =>
     ids.reduce((score, id) => score + (names.has(id) ? 1 : -1), 0);
   // Only the auto suite has short runs and recovery scenarios.
