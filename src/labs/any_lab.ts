@@ -43,7 +43,7 @@ export function expectedDumpSize(expected: ExpectedHash): number | null {
   return "dump" in expected ? expected.dump.length : expected.size_bytes;
 }
 
-export const ONLY_HASHES = "the lab has only hashes, no dumps";
+export const ONLY_HASHES = "this case has only a hash, no dump";
 
 /** One digest per step, starting at step `first`, as programs print them with `--digests`. */
 export interface DigestList {
