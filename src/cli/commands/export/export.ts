@@ -11,6 +11,7 @@ import { type Paint, paragraphs } from "../../../report/text_parts/labelled.ts";
 import { type CommandLine, loadLabOption, readCommandLine } from "../../arguments/options.ts";
 import { EXIT, type Invocation, notice, UsageError } from "../../arguments/usage.ts";
 import { autoSuiteIn, suiteCases } from "../../examiner/cases.ts";
+import { GITIGNORE, GITIGNORE_TEXT } from "../../lab_folder/golden_folder.ts";
 import { labFolderOf } from "../../lab_folder/lab_option.ts";
 import { hasDigests, isForeignTable, offsetTable } from "../../lab_folder/offsets/offset_table.ts";
 import { ONLY_DUMPS } from "../../lab_folder/offsets/test_messages.ts";
@@ -20,6 +21,7 @@ import {
   withLabFileErrors,
 } from "../../lab_folder/open_folder.ts";
 import { renderForStdout } from "../../output/output.ts";
+import { isAbsent } from "../../system/files.ts";
 import { type ExportedLab, exportLab, takesConfig } from "./exported_lab.ts";
 import { LANGUAGES } from "./languages.ts";
 import { type NewFiles, writeNewFiles } from "./new_files.ts";
@@ -60,6 +62,8 @@ export async function run(call: Invocation): Promise<number> {
     const content = await withLabFileErrors(labFolder, offsetTable(customLab));
     (isForeign ? all : renewed).set(table, content);
   }
+  const gitignore = join(labFolder, GITIGNORE);
+  if (existing === null && isAbsent(gitignore)) all.set(gitignore, GITIGNORE_TEXT);
   for (const [path, content] of files) all.set(join(labFolder, path), content);
   writeNewFiles(all, renewed);
   process.stdout.write(text);

@@ -16,7 +16,7 @@ import {
 import { isFolder } from "../../system/files.ts";
 
 /** The names that `record` and `export` give to files in `golden/`, except a dump's `.txt` file. */
-const GOLDEN_FILE = /\.(bin|digests)$|^(offsets\.tsv|\.gitattributes)$/;
+const GOLDEN_FILE = /\.(bin|digests)$|^(offsets\.tsv|\.gitattributes|\.gitignore)$/;
 
 interface LabInputs {
   readonly files: readonly string[];
