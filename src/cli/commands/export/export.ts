@@ -2,15 +2,12 @@ import { basename, join, resolve } from "node:path";
 import { plural } from "../../../base/text/plural.ts";
 import { shellWord } from "../../../base/text/shell_word.ts";
 import { LAB_ID, OFFSET_TABLE, readLabText } from "../../../custom_labs/lab_files.ts";
-import { assumedCapabilities } from "../../../exam/executions/capabilities.ts";
 import { readFlagSettings } from "../../../exam/plan/flag_settings.ts";
-import { planSuite } from "../../../exam/plan/plan_suite.ts";
-import { requestSuite } from "../../../exam/plan/suite_request.ts";
 import { REGISTRY } from "../../../labs/registry.ts";
 import { type Paint, paragraphs } from "../../../report/text_parts/labelled.ts";
 import { type CommandLine, loadLabOption, readCommandLine } from "../../arguments/options.ts";
 import { EXIT, type Invocation, notice, UsageError } from "../../arguments/usage.ts";
-import { autoSuiteIn, suiteCases } from "../../examiner/cases.ts";
+import { chooseAssumedCases } from "../../examiner/assumed_cases.ts";
 import { GITIGNORE, GITIGNORE_TEXT } from "../../lab_folder/golden_folder.ts";
 import { labFolderOf } from "../../lab_folder/lab_option.ts";
 import { hasDigests, isForeignTable, offsetTable } from "../../lab_folder/offsets/offset_table.ts";
@@ -99,9 +96,7 @@ async function newLab(commandLine: CommandLine, folder: string): Promise<Exporte
   const lab = await loadLabOption(commandLine);
   const suite = commandLine.text("suite") ?? lab.suites[0].id;
   const settings = readFlagSettings((option) => commandLine.texts(option), lab);
-  const auto = await autoSuiteIn(lab, suite);
-  const request = await requestSuite(lab, auto, auto?.cases ?? suiteCases(lab, suite), settings);
-  const cases = [...planSuite(request, assumedCapabilities(settings)).keys()];
+  const cases = await chooseAssumedCases(lab, suite, settings);
   const options = { hasConfig: takesConfig(folder) };
   return withLabFileErrors(folder, exportLab(lab, cases, basename(resolve(folder)), options));
 }
