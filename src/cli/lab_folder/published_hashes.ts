@@ -3,7 +3,8 @@ import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
 import { LAYOUT_FILE } from "../../custom_labs/lab_files.ts";
 import { knownScenario } from "../../custom_labs/served/case_parameters.ts";
 import type { LabWithSource } from "../../custom_labs/served/lab_source.ts";
-import type { Recording } from "./recording.ts";
+import { quotedOption } from "../../report/text_parts/local_commands.ts";
+import type { Recorder, Recording } from "./recording.ts";
 
 /** Compares the recording of an exported lab with the published hashes of its built-in lab. */
 export function notesOnPublishedHashes(
@@ -40,4 +41,24 @@ export function notesOnPublishedHashes(
       ? [`the hints in ${LAYOUT_FILE} may describe the old rules; edit those that you changed`]
       : []),
   ];
+}
+
+/** Warns if --update changed no hash in a lab that has only published cases. */
+export function notesOnUnseenChange(
+  { source, manifest, cases }: LabWithSource,
+  { context, program, call, mayChange }: Recorder,
+  recordings: readonly Recording[],
+): string[] {
+  if (source === null || recordings.length < cases.length || !cases.some(mayChange)) return [];
+  const isUnseen = cases.every(({ name, flags }, i) => {
+    const recording = recordings[i] as Recording;
+    const isSame = "sha256" in recording && recording.sha256 === manifest?.cases.get(name)?.sha256;
+    return isSame && knownScenario(source.lab, flags)?.published;
+  });
+  const options = `${quotedOption("lab", context.folder)} --suite auto ${quotedOption("program", program.command)}`;
+  const advice = [
+    "no hash changed, so these cases can't show a change to the rules. To find a port that lacks one, run:",
+    `${call.assay} exam ${options} --program ./OTHER_PORT --cross`,
+  ];
+  return isUnseen ? advice : [];
 }
