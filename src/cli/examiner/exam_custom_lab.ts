@@ -332,7 +332,8 @@ export class CustomLabProgram implements ConcludingExaminer<FolderCase> {
       ...context.expectedDumps.adviceOn(results),
       ...adviseOnGuessedFlags(context.lab, results),
     ];
-    const facts = { versions: customLabVersions(context.lab), ...(notes.length > 0 && { notes }) };
+    const versions = customLabVersions(context.lab);
+    const facts = { versions, ...context.published, ...(notes.length > 0 && { notes }) };
     const folder = (lacks_steps: boolean) => ({ ...folderInfoOf(context), lacks_steps });
     const failed = results.find(
       (run) => run.result.outcome === "failed" && run.result.report && !isKnownFailure(run),

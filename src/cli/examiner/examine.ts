@@ -108,6 +108,7 @@ export type ExamReportFields = Pick<Exam, "versions"> &
       | "differing_runs"
       | "ignored_flags"
       | "folder"
+      | "exported_from"
       | "notes"
     >
   >;

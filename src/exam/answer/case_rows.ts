@@ -8,7 +8,6 @@ import {
 } from "../../report/dump/dump_advice.ts";
 import {
   listCausesAndGuesses,
-  PREVIOUS_RECORDING,
   type ReportSummary,
   withProgress,
 } from "../../report/report_summary.ts";
@@ -100,10 +99,7 @@ function buildRow(
   // All causes from a file comparison have the id "files", so tell those apart by title.
   const isLogged = ({ id, title }: Cause) =>
     loggedCauses.some((other) => other.id === id && (id !== "files" || other.title === title));
-  // A previous recording is a fact about its case, whatever the other cases show.
-  const logged = fullSummary.causes.filter(
-    (cause) => isLogged(cause) || cause.id === PREVIOUS_RECORDING.id,
-  );
+  const logged = fullSummary.causes.filter(isLogged);
   const progress = testCase.report?.progress;
   // Every row drops the guesses that the log drops, but states only its own progress.
   const located = { ...withProgress({ ...fullSummary, causes: logged }, lead.progress), progress };

@@ -5,6 +5,7 @@ import { withoutWeakerLeads } from "../../report/dump/dump_advice.ts";
 import {
   EMPTY_SUMMARY,
   isExplained,
+  PREVIOUS_RECORDING,
   type ReportSummary,
   summarizeStall,
   withoutCourseLine,
@@ -184,6 +185,12 @@ function withoutUnnamedEffects(cause: Cause, report: Report): Cause {
   return isMisleading ? { ...cause, departure: undefined, harm: undefined } : cause;
 }
 
+/** A case may give its previous recording by chance, so the whole exam decides on that cause. */
+function weighByExam(cause: Cause, lead: ReportSummary): Cause[] {
+  if (cause.id !== PREVIOUS_RECORDING.id) return [cause];
+  return lead.causes.flatMap(({ id, isOnly }) => (id === cause.id ? { ...cause, isOnly } : []));
+}
+
 function isRunOf({ command }: Case, run: string): boolean {
   return command === run || command === `${run} --dump`;
 }
@@ -210,7 +217,7 @@ function withCaseSummary(
   const { mayFollowCourse = false } = lead;
   const causes = hasOneCause(exam.conclusion)
     ? lead.causes.map((cause) => withoutUnnamedEffects(cause, report))
-    : caseSummary.causes.map((cause) => ({ ...cause, mayFollowCourse }));
+    : caseSummary.causes.flatMap((cause) => weighByExam({ ...cause, mayFollowCourse }, lead));
   const next = advisesLikeExam(exam)
     ? (suggestPassingPeer(exam, testCase, programs) ?? caseSummary.next)
     : null;

@@ -56,7 +56,7 @@ function summarizeExam(
   const { conclusion, differing_runs } = exam;
   const dumpCause = findDumpCause(exam, failure);
   if (conclusion === null) {
-    const summary = differing_runs ? dumpCause : summarizeOutdatedProgram(exam.cases);
+    const summary = differing_runs ? dumpCause : summarizeOutdatedProgram(exam);
     return { summary: summary ?? EMPTY_SUMMARY, doubtful: EMPTY_SUMMARY };
   }
   const { is_published_exam, beyond_course, first_fault, diagnosis } = conclusion;

@@ -4,7 +4,7 @@ import type { Case, Exam } from "../exam.ts";
 import { differInPublished } from "../verdict/known_results.ts";
 import { sharedFaultOf } from "../verdict/shared_fault.ts";
 import { summarizeDumpCause } from "./dump_cause.ts";
-import { rankByPreviousRecording } from "./outdated_program.ts";
+import { EVIDENCE, rankByPreviousRecording } from "./outdated_program.ts";
 
 export function hasWrongPublishedHash(testCase: Case): boolean {
   const { report } = testCase;
@@ -20,16 +20,17 @@ export function hasWrongPublishedHash(testCase: Case): boolean {
  */
 export function rankFailures(
   cases: readonly Case[],
-  { conclusion, ignored_flags = [] }: Pick<Exam, "conclusion" | "ignored_flags">,
+  exam: Pick<Exam, "conclusion" | "ignored_flags" | "exported_from">,
   hasDump = ({ report }: Case): boolean => report?.first_divergence != null,
 ): Case[] {
+  const { conclusion, ignored_flags = [], exported_from } = exam;
   const departure = conclusion?.diagnosis?.findings[0]?.departure;
   // Each criterion outweighs all later ones combined.
   const criteria: ((testCase: Case) => boolean)[] = [
     ({ is_example }) => is_example === true,
     hasWrongPublishedHash,
-    (testCase) => rankByPreviousRecording(testCase) > 1,
-    (testCase) => rankByPreviousRecording(testCase) > 0,
+    (testCase) => rankByPreviousRecording(testCase, exported_from) === EVIDENCE.refutes,
+    (testCase) => rankByPreviousRecording(testCase, exported_from) === EVIDENCE.supports,
     ({ cross }) => sharedFaultOf(cross) === undefined,
     ({ report }) => ignored_flags.some((flag) => report?.reproduce.arguments?.flags.includes(flag)),
     ({ name }) => name === (conclusion?.catch_up ?? conclusion?.replication)?.case,
