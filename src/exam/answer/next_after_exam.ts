@@ -10,6 +10,7 @@ import {
   type SuggestedStep,
 } from "../../report/report_summary.ts";
 import {
+  formatAssayCommand,
   nextStepAfterMatch,
   suggestExplain,
   suggestFoundation,
@@ -20,6 +21,7 @@ import {
 import { asDetails, type Block, block, prose, proseAround } from "../../report/text_parts/block.ts";
 import { passedParameters } from "../../report/text_parts/local_commands.ts";
 import { hasOneCause } from "../cause/conclusion.ts";
+import { missesUnchangedHash } from "../cause/outdated_program.ts";
 import { hasWrongPublishedHash } from "../cause/rank_failures.ts";
 import { suggestDumps, suggestEventLogs, suggestPublishedExam } from "../cross/cross_conclusion.ts";
 import type { Case, Exam } from "../exam.ts";
@@ -55,6 +57,8 @@ export function suggestAfterExam(
   }
   // The change that a program lacks is in the team's history, so there is nothing to search for.
   if (lead.causes[0]?.id === PREVIOUS_RECORDING.id) return [];
+  const builtInExam = suggestBuiltInExam(exam);
+  if (builtInExam !== null) return nextBlocks(builtInExam);
   if (folder !== undefined && program !== "") return nextBlocks(suggestBisect(exam, folder));
   if (totals.failed === 0 && conclusion === null) return suggestAfterPass(exam);
   const suggestion = suggestAfterFailure(exam, lead, failure);
@@ -209,17 +213,30 @@ function suggestNextScenario({
     : null;
 }
 
+function isUnexplained({ outcome, report }: Case): boolean {
+  return outcome === "failed" && !report?.files?.cause && !report?.files?.damage;
+}
+
+/** Only the built-in lab can name a protocol bug, and only where its hashes still hold. */
+function suggestBuiltInExam(exam: Exam): SuggestedStep | null {
+  const { cases, exported_from: source, without = [] } = exam;
+  const isCovered = (testCase: Case) => missesUnchangedHash(testCase, source);
+  if (source === undefined || !cases.filter(isUnexplained).some(isCovered)) return null;
+  // Digests and event logs would only find the intended change.
+  const skipped = [...new Set([...without, "--digests", "--events"])];
+  const builtIn = { ...exam, lab: source.lab, required: [], without: skipped };
+  const skip = source.changed.length > 0 ? [["skip", source.changed.join()] as const] : [];
+  const text = "A failing case still has its published hash, so the built-in lab may find the cause:";
+  return { text, command: formatAssayCommand("exam", builtIn, skip) };
+}
+
 /**
  * Suggests `assay bisect` to find the first wrong step in a custom lab, if a reference program is
  * available.
  */
 function suggestBisect(exam: Exam, folder: NonNullable<Exam["folder"]>): SuggestedStep | null {
   const { cases, differing_runs } = exam;
-  // Skip cases whose cause is already known.
-  const failed = cases.find(
-    ({ outcome, report }) =>
-      outcome === "failed" && !report?.files?.cause && !report?.files?.damage,
-  )?.report;
+  const failed = cases.find(isUnexplained)?.report;
   const reference = referenceToBisect(exam, folder);
   if (failed == null || reference === null || differing_runs !== undefined) return null;
   if (folder.is_stepless || exam.suite === BISECTION) return null;
