@@ -226,6 +226,15 @@ export async function collectAndCompare(
   };
 }
 
+/** Whether `assay record --update` can replace what a case's output is compared with. */
+function mayRecord(
+  { lab, folder, expectedDumps }: CustomLabContext,
+  testCase: CustomCase,
+): boolean {
+  if (lab.hasOtherCases || isServedLab(folder) || expectedDumps.reference !== null) return false;
+  return needsRecording(testCase) && testCase.sha256 === undefined;
+}
+
 export class CustomLabProgram implements ConcludingExaminer<FolderCase> {
   private readonly program: UserProgram;
   private readonly context: CustomLabContext;
@@ -362,9 +371,12 @@ export class CustomLabProgram implements ConcludingExaminer<FolderCase> {
       (await context.expectedDumps.digestsOf(customCase)) !== null ||
       (await digestsOfProgram(program, customCase)) !== null;
     const hasSteps = isCounted || (await this.showsEarlierState(customCase));
+    const may_record = results.every(
+      (run) => run.result.outcome !== "failed" || mayRecord(context, run.testCase.customCase),
+    );
     return {
       ...facts,
-      folder: { ...folder(!isCounted), ...(!hasSteps && { is_stepless: true }) },
+      folder: { ...folder(!isCounted), ...(!hasSteps && { is_stepless: true }), may_record },
       ...(nondeterminism && { differing_runs: nondeterminism }),
     };
   }

@@ -63,7 +63,7 @@ export interface Answer {
   readonly changeNote?: Block;
 }
 
-/** Programs that have the same hash in every published case, and fail some of those cases. */
+/** Programs that have the same hash in every published or recorded case, and fail some of those cases. */
 export interface SharedChange {
   readonly names: readonly string[];
   /** Says that they share either a bug or an intended change. */

@@ -226,7 +226,8 @@ function suggestBuiltInExam(exam: Exam): SuggestedStep | null {
   const skipped = [...new Set([...without, "--digests", "--events"])];
   const builtIn = { ...exam, lab: source.lab, required: [], without: skipped };
   const skip = source.changed.length > 0 ? [["skip", source.changed.join()] as const] : [];
-  const text = "A failing case still has its published hash, so the built-in lab may find the cause:";
+  const text =
+    "A failing case still has its published hash, so the built-in lab may find the cause:";
   return { text, command: formatAssayCommand("exam", builtIn, skip) };
 }
 
