@@ -4,9 +4,12 @@ import { readFlagTable } from "../../base/text/flag_table.ts";
 import { didYouMean } from "../../base/text/near_names.ts";
 import { describeCases } from "../../custom_labs/cases/case_name.ts";
 import type { Case } from "../../exam/exam.ts";
+import { assumedCapabilities, NO_SETTINGS } from "../../exam/executions/capabilities.ts";
 import { type AutoSuite, describeAutoRefusal, loadAutoSuite } from "../../exam/plan/auto_suite.ts";
 import { type NamedCase, nameMatcher, shortName } from "../../exam/plan/case_names.ts";
+import { planSuite } from "../../exam/plan/plan_suite.ts";
 import { casesOf, type LabCase } from "../../exam/plan/suite_case.ts";
+import { requestSuite } from "../../exam/plan/suite_request.ts";
 import { scenarioOfFlags } from "../../labs/define.ts";
 import { LARGE, SUITE_WITH_LARGE_RUN } from "../../labs/expand_scenario.ts";
 import type { Draws } from "../../labs/kernel/draws.ts";
@@ -214,6 +217,13 @@ export function suiteCases(lab: Lab, suite: string): SuiteCase[] {
     named === null ? parseSuite(lab, readSuiteFile(lab, suite), suite) : casesOf(lab, named);
   if (all.length > 0) return all;
   throw new UsageError(`${suite} contains no scenarios`);
+}
+
+/** Chooses the cases that a suite gives a program whose only optional flags are the required ones. */
+export async function chooseAssumedCases(lab: Lab, suite: string, settings = NO_SETTINGS) {
+  const auto = await autoSuiteIn(lab, suite);
+  const request = await requestSuite(lab, auto, auto?.cases ?? suiteCases(lab, suite), settings);
+  return [...planSuite(request, assumedCapabilities(settings)).keys()];
 }
 
 /** Which cases to examine: those that match `--scenario` and no `--skip`. */

@@ -10,6 +10,7 @@ import {
 import { changedBetween } from "../../custom_labs/check/compare_runs.ts";
 import { ignoresNothing } from "../../custom_labs/check/lab_settings.ts";
 import { needsRecording } from "../../custom_labs/custom_lab.ts";
+import { findExportSource } from "../../custom_labs/served/lab_source.ts";
 import type { Case } from "../../exam/exam.ts";
 import { placeField, type ShownFields } from "../../exam/executions/case_sides.ts";
 import type { CaseOutputs } from "../../exam/executions/outputs.ts";
@@ -103,7 +104,8 @@ export async function prepareCustomExam(
     async crossLab() {
       const programs = parsePrograms(commandLine).map(({ command }) => createProgram(command));
       await requireComparison(context, programs);
-      return (await import("./cross/cross_custom_lab.ts")).folderCrossLab(context);
+      const { folderCrossLab } = await import("./cross/cross_custom_lab.ts");
+      return { ...folderCrossLab(context), exportedFrom: await findExportSource(lab) };
     },
     async createExaminers(programs, _, showsPass) {
       if (
@@ -226,15 +228,6 @@ export async function collectAndCompare(
   };
 }
 
-/** Whether `assay record --update` can replace what a case's output is compared with. */
-function mayRecord(
-  { lab, folder, expectedDumps }: CustomLabContext,
-  testCase: CustomCase,
-): boolean {
-  if (lab.hasOtherCases || isServedLab(folder) || expectedDumps.reference !== null) return false;
-  return needsRecording(testCase) && testCase.sha256 === undefined;
-}
-
 export class CustomLabProgram implements ConcludingExaminer<FolderCase> {
   private readonly program: UserProgram;
   private readonly context: CustomLabContext;
@@ -337,12 +330,11 @@ export class CustomLabProgram implements ConcludingExaminer<FolderCase> {
     interruption: Interruption,
   ): Promise<ExamReportFields> {
     const { context, program } = this;
-    const notes = [
-      ...context.expectedDumps.adviceOn(results),
-      ...adviseOnGuessedFlags(context.lab, results),
-    ];
-    const versions = customLabVersions(context.lab);
-    const facts = { versions, ...context.published, ...(notes.length > 0 && { notes }) };
+    const { lab, expectedDumps } = context;
+    const notes = [...expectedDumps.adviceOn(results), ...adviseOnGuessedFlags(lab, results)];
+    const versions = customLabVersions(lab);
+    const exported_from = await findExportSource(lab);
+    const facts = { versions, exported_from, ...(notes.length > 0 && { notes }) };
     const folder = (lacks_steps: boolean) => ({ ...folderInfoOf(context), lacks_steps });
     const failed = results.find(
       (run) => run.result.outcome === "failed" && run.result.report && !isKnownFailure(run),
@@ -368,12 +360,16 @@ export class CustomLabProgram implements ConcludingExaminer<FolderCase> {
     );
     const isCounted =
       interruption.isOver ||
-      (await context.expectedDumps.digestsOf(customCase)) !== null ||
+      (await expectedDumps.digestsOf(customCase)) !== null ||
       (await digestsOfProgram(program, customCase)) !== null;
     const hasSteps = isCounted || (await this.showsEarlierState(customCase));
-    const may_record = results.every(
-      (run) => run.result.outcome !== "failed" || mayRecord(context, run.testCase.customCase),
+    // `record` can't replace an expected answer, or a hash in cases.tsv.
+    const hasFixedAnswer = results.some(
+      ({ testCase: { customCase }, result }) =>
+        result.outcome === "failed" && (customCase.expected || customCase.sha256),
     );
+    const isOwn = !lab.hasOtherCases && !expectedDumps.reference && !isServedLab(context.folder);
+    const may_record = isOwn && !hasFixedAnswer;
     return {
       ...facts,
       folder: { ...folder(!isCounted), ...(!hasSteps && { is_stepless: true }), may_record },

@@ -8,7 +8,8 @@ import type { Recorder, Recording } from "./recording.ts";
 
 /** Compares the recording of an exported lab with the published hashes of its built-in lab. */
 export function notesOnPublishedHashes(
-  { source, manifest, layout }: LabWithSource,
+  { source, manifest, layout, ownCases }: LabWithSource,
+  { context, program, call, mayChange }: Recorder,
   cases: readonly CustomCase[],
   recordings: readonly Recording[],
 ): string[] {
@@ -19,6 +20,14 @@ export function notesOnPublishedHashes(
     const published = knownScenario(lab, flags)?.published?.sha256;
     return published && "sha256" in recording ? { name, published, recording } : [];
   });
+  const kept = compared.filter(
+    ({ name, recording }) => recording.sha256 === manifest?.cases.get(name)?.sha256,
+  );
+  if (kept.length === ownCases.length && cases.some(mayChange))
+    return [
+      "no hash changed, so these cases can't show a change to the rules. To find a port that lacks one, run:",
+      `${call.assay} exam ${quotedOption("lab", context.folder)} --suite auto ${quotedOption("program", program.command)} --program ./OTHER_PORT --cross`,
+    ];
   const total = lab.scenarios.length;
   const other = compared.filter(({ published, recording }) => recording.sha256 !== published);
   if (other.length === 0) {
@@ -28,9 +37,7 @@ export function notesOnPublishedHashes(
       : [];
   }
   const stored = other.filter(({ recording }) => recording.kind !== "changed");
-  const isReplaced = stored.some(
-    ({ name, recording }) => recording.sha256 !== manifest?.cases.get(name)?.sha256,
-  );
+  const isReplaced = stored.some((testCase) => !kept.includes(testCase));
   return [
     `${stored.length > 0 ? "this recording changes" : "--update would change"} ${other.length} of the ${total} published hashes of ${lab.id}. Programs that match them will fail this lab. Unless you changed the specification on purpose, fix the program and record again`,
     ...other.map(
@@ -41,24 +48,4 @@ export function notesOnPublishedHashes(
       ? [`the hints in ${LAYOUT_FILE} may describe the old rules; edit those that you changed`]
       : []),
   ];
-}
-
-/** Warns if --update changed no hash in a lab that has only published cases. */
-export function notesOnUnseenChange(
-  { source, manifest, cases }: LabWithSource,
-  { context, program, call, mayChange }: Recorder,
-  recordings: readonly Recording[],
-): string[] {
-  if (source === null || recordings.length < cases.length || !cases.some(mayChange)) return [];
-  const isUnseen = cases.every(({ name, flags }, i) => {
-    const recording = recordings[i] as Recording;
-    const isSame = "sha256" in recording && recording.sha256 === manifest?.cases.get(name)?.sha256;
-    return isSame && knownScenario(source.lab, flags)?.published;
-  });
-  const options = `${quotedOption("lab", context.folder)} --suite auto ${quotedOption("program", program.command)}`;
-  const advice = [
-    "no hash changed, so these cases can't show a change to the rules. To find a port that lacks one, run:",
-    `${call.assay} exam ${options} --program ./OTHER_PORT --cross`,
-  ];
-  return isUnseen ? advice : [];
 }

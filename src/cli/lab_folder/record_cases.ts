@@ -19,7 +19,7 @@ import { inParallel } from "../system/in_parallel.ts";
 import type { CaseChange } from "./case_change.ts";
 import { renewOffsetTable } from "./offsets/offset_table.ts";
 import { withLabFileErrors } from "./open_folder.ts";
-import { notesOnPublishedHashes, notesOnUnseenChange } from "./published_hashes.ts";
+import { notesOnPublishedHashes } from "./published_hashes.ts";
 import { type RecordingRun, recordCase } from "./record_case.ts";
 import { type Recorder, type Recording, type RunningRecorder, refusalOf } from "./recording.ts";
 import type { Rename } from "./renamed_cases.ts";
@@ -79,8 +79,7 @@ async function runAndStore(
     ...notesOnRenames(golden.renames),
     ...notesOnRemovals(changes),
     ...(outputs.every(mayHaveOnlyHash) ? [adviceOnHashes(folder)] : []),
-    ...notesOnPublishedHashes(lab, cases, recordings),
-    ...notesOnUnseenChange(lab, recorder, recordings),
+    ...notesOnPublishedHashes(lab, recorder, cases, recordings),
   ];
   return { recordings, notes, isWritten: isStored || isRenewed };
 }

@@ -3,7 +3,7 @@ import { findLabByMagic, type Registry } from "../../labs/lab_entry.ts";
 import { AUTO } from "../../labs/parts/auto_data.ts";
 import type { Suite } from "../../labs/parts/suite.ts";
 import { AUTO_SUITES, REGISTRY } from "../../labs/registry.ts";
-import { type CustomLab, goldenFile } from "../custom_lab.ts";
+import { type CustomLab, expectationOf, goldenFile } from "../custom_lab.ts";
 
 /**
  * The built-in lab that a custom lab was exported from. On an oracle, the custom lab replaces this
@@ -32,13 +32,18 @@ export async function withSource(lab: CustomLab, registry: Registry): Promise<La
 }
 
 /**
- * Finds the source of a lab that still has the exported layout's id; otherwise null. Magic bytes
- * alone don't prove an export, because a hand-written lab may record the same program.
+ * Says which published hashes an exported lab still expects. The lab must have kept its layout's
+ * id, because a hand-written one may record dumps with the same magic.
  */
-export async function findExportSource(lab: CustomLab): Promise<Lab | null> {
-  if (!REGISTRY.some(({ id }) => id === lab.layoutId)) return null;
+export async function findExportSource(lab: CustomLab) {
+  if (!REGISTRY.some(({ id }) => id === lab.layoutId)) return undefined;
   const { source } = await withSource(lab, REGISTRY);
-  return source?.lab.id === lab.layoutId ? source.lab : null;
+  if (source?.lab.id !== lab.layoutId) return undefined;
+  const names = new Map(lab.ownCases.map((own) => [expectationOf(lab, own)?.sha256, own.name]));
+  const { id, scenarios } = source.lab;
+  const unchanged = scenarios.flatMap(({ sha256 }) => names.get(sha256) ?? []);
+  const changed = scenarios.filter(({ sha256 }) => !names.has(sha256)).map(({ id }) => id);
+  return { lab: id, unchanged, changed };
 }
 
 async function findSource(customLab: CustomLab, registry: Registry): Promise<LabSource | null> {

@@ -21,7 +21,6 @@ import {
 import { asDetails, type Block, block, prose, proseAround } from "../../report/text_parts/block.ts";
 import { passedParameters } from "../../report/text_parts/local_commands.ts";
 import { hasOneCause } from "../cause/conclusion.ts";
-import { missesUnchangedHash } from "../cause/outdated_program.ts";
 import { hasWrongPublishedHash } from "../cause/rank_failures.ts";
 import { suggestDumps, suggestEventLogs, suggestPublishedExam } from "../cross/cross_conclusion.ts";
 import type { Case, Exam } from "../exam.ts";
@@ -213,21 +212,23 @@ function suggestNextScenario({
     : null;
 }
 
-function isUnexplained({ outcome, report }: Case): boolean {
-  return outcome === "failed" && !report?.files?.cause && !report?.files?.damage;
+/** Lists the reports on the failed cases of a custom lab whose cause is unknown. */
+function listUnexplained({ cases }: Exam) {
+  const reports = cases.flatMap(({ outcome, report }) => (outcome === "failed" && report) || []);
+  return reports.filter(({ files }) => !files?.cause && !files?.damage);
 }
 
 /** Only the built-in lab can name a protocol bug, and only where its hashes still hold. */
 function suggestBuiltInExam(exam: Exam): SuggestedStep | null {
-  const { cases, exported_from: source, without = [] } = exam;
-  const isCovered = (testCase: Case) => missesUnchangedHash(testCase, source);
-  if (source === undefined || !cases.filter(isUnexplained).some(isCovered)) return null;
+  const { exported_from: source, without = [], folder } = exam;
+  if (source === undefined || folder?.reference) return null;
+  const wrong = listUnexplained(exam).filter(({ verdict }) => verdict !== "match");
+  if (!wrong.some(({ scenario }) => source.unchanged.includes(scenario ?? ""))) return null;
   // Digests and event logs would only find the intended change.
   const skipped = [...new Set([...without, "--digests", "--events"])];
   const builtIn = { ...exam, lab: source.lab, required: [], without: skipped };
   const skip = source.changed.length > 0 ? [["skip", source.changed.join()] as const] : [];
-  const text =
-    "A failing case still has its published hash, so the built-in lab may find the cause:";
+  const text = "Look for the cause in the cases that still have their published hashes:";
   return { text, command: formatAssayCommand("exam", builtIn, skip) };
 }
 
@@ -236,10 +237,9 @@ function suggestBuiltInExam(exam: Exam): SuggestedStep | null {
  * available.
  */
 function suggestBisect(exam: Exam, folder: NonNullable<Exam["folder"]>): SuggestedStep | null {
-  const { cases, differing_runs } = exam;
-  const failed = cases.find(isUnexplained)?.report;
+  const [failed] = listUnexplained(exam);
   const reference = referenceToBisect(exam, folder);
-  if (failed == null || reference === null || differing_runs !== undefined) return null;
+  if (failed === undefined || reference === null || exam.differing_runs) return null;
   if (folder.is_stepless || exam.suite === BISECTION) return null;
   const steps = folder.lacks_steps === true ? "N" : null;
   const options = { reference, steps };

@@ -2,6 +2,7 @@ import { crashIn, errorLines, quotedLines } from "../../base/text/error_output.t
 import { plural } from "../../base/text/plural.ts";
 import type { DumpAdvice } from "../../report/dump/dump_advice.ts";
 import { renderVerdict } from "../../report/dump/verdict_text.ts";
+import { isPreviousRecording } from "../../report/files/custom_lab.ts";
 import { EMPTY_SUMMARY, withoutCourseLine } from "../../report/report_summary.ts";
 import type { Report } from "../../report/schema.ts";
 import { reportBlocks } from "../../report/text.ts";
@@ -167,8 +168,11 @@ function crossLines(
     note: null,
   };
   // Omit the cause of shifted bytes, which assumes that the built-in specification is correct.
+  // Leave a previous recording to the exam's cause.
   const summarize = (report: Report) =>
-    report.first_divergence?.shift ? EMPTY_SUMMARY : withoutCourseLine(summarizeCase(report));
+    report.first_divergence?.shift || isPreviousRecording(report)
+      ? EMPTY_SUMMARY
+      : withoutCourseLine(summarizeCase(report));
   const differing = differences.flatMap((difference) => {
     const { report } = difference;
     const commands = report === null ? differingCommands(cross, difference) : [];

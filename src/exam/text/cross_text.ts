@@ -113,7 +113,8 @@ function pairParagraphs(
   const { exam, leadKind, failure, isFailureShown, isPublished, broken } = answer;
   const lines = (...blocks: readonly Block[]) => renderBlocks(blocks, renderOptions);
   const hasDifferingLogs = leadKind === "event";
-  const faults = [...programFaultBlocks(exam), ...patternBlocks(answer.pattern)];
+  const causes = causeListBlocks(answer.lead);
+  const faults = [...programFaultBlocks(exam), ...causes, ...patternBlocks(answer.pattern)];
   const logs = log === undefined ? [] : logBlocks(log, exam);
   const invariant = block("broken", prose(broken?.sentence));
   const step = split

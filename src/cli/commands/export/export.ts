@@ -7,7 +7,7 @@ import { REGISTRY } from "../../../labs/registry.ts";
 import { type Paint, paragraphs } from "../../../report/text_parts/labelled.ts";
 import { type CommandLine, loadLabOption, readCommandLine } from "../../arguments/options.ts";
 import { EXIT, type Invocation, notice, UsageError } from "../../arguments/usage.ts";
-import { chooseAssumedCases } from "../../examiner/assumed_cases.ts";
+import { chooseAssumedCases } from "../../examiner/cases.ts";
 import { GITIGNORE, GITIGNORE_TEXT } from "../../lab_folder/golden_folder.ts";
 import { labFolderOf } from "../../lab_folder/lab_option.ts";
 import { hasDigests, isForeignTable, offsetTable } from "../../lab_folder/offsets/offset_table.ts";

@@ -9,7 +9,7 @@ import {
   notesOnUnknownByte,
 } from "../../../custom_labs/check/check_custom.ts";
 import { ignoresNothing } from "../../../custom_labs/check/lab_settings.ts";
-import { expectationOf, hasGoldenDigests } from "../../../custom_labs/custom_lab.ts";
+import { hasGoldenDigests } from "../../../custom_labs/custom_lab.ts";
 import { differenceIn, fitsOnlySecond } from "../../../exam/cross/compare_peers.ts";
 import { firstDifferentStep } from "../../../exam/cross/decide_cross.ts";
 import { placeField } from "../../../exam/executions/case_sides.ts";
@@ -43,7 +43,6 @@ export function folderCrossLab(context: CustomLabContext): CrossLab<FolderCase> 
     commentRows: lab.commentRows,
     missingInputs: lab.missingInputs,
     versions: customLabVersions(lab),
-    published: context.published,
     stepName: "step",
     hasSpecifiedDigests: false,
     caseOf: ({ customCase }) => customCase,
@@ -68,11 +67,7 @@ export function folderCrossLab(context: CustomLabContext): CrossLab<FolderCase> 
         const note = [...notesOnUnknownByte(lab), needed].join("; ");
         return { report: null, is_swapped: false, note };
       }
-      // Reports recognise the previous recording only on the actual side.
-      const previous = expectationOf(lab, customCase)?.previous_sha256;
-      const isSwapped =
-        a.sha256 === previous ||
-        (b.sha256 !== previous && fitsOnlySecond(lab.layout, dumpOf(a), dumpOf(b)));
+      const isSwapped = fitsOnlySecond(lab.layout, dumpOf(a), dumpOf(b));
       const [expected, actual] = isSwapped ? [b, a] : [a, b];
       const { name, sha256 } = expected;
       const side = { name, sha256, dump: dumpOf(expected), provenance: "reference" } as const;

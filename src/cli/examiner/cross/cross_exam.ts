@@ -148,7 +148,7 @@ export function writeCrossExam<TCase extends NamedCase>(
     not_run,
     ...interruptionFields(interruption, ...programs.map(({ runner }) => runner)),
     ...leftOutOf(lab),
-    ...lab.published,
+    exported_from: lab.exportedFrom,
     ...buildSettingsFields(lab.settings),
     compared: { ...findings.compared, ...(large_run && { large_run }) },
     ...(notes.length > 0 && { notes }),

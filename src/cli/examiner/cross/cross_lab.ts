@@ -28,7 +28,7 @@ export interface CrossLab<TCase> extends AbsentCases {
   readonly id: string;
   readonly settings: ProgramSettings;
   readonly versions: Versions;
-  readonly published?: Pick<Exam, "exported_from">;
+  readonly exportedFrom?: Exam["exported_from"];
   readonly stepName: string;
   /** Whether a contract says how to compute digests. If not, two programs may do it differently. */
   readonly hasSpecifiedDigests: boolean;
