@@ -29,6 +29,7 @@ test("a reference's dumps are stored, and recording again changes nothing", asyn
   const before = contents(lab);
   expect(Object.keys(before).sort()).toEqual([
     ".gitattributes",
+    ".gitignore",
     "manifest.json",
     ...["spring", "summer"].flatMap((name) => [`${name}.bin`, `${name}.digests`, `${name}.txt`]),
   ]);

@@ -60,7 +60,11 @@ test("a lab changes from dumps to hashes and back", async () => {
   expect((await record(correct)).stdout).toContain('"output: hash"');
   write(own, "lab.yaml", "assay: 1\noutput: hash");
   expect((await record(correct, "--update=*")).stdout).toContain("removed the old dumps of 1 case");
-  expect(readdirSync(join(own, "golden")).sort()).toEqual([".gitattributes", "manifest.json"]);
+  expect(readdirSync(join(own, "golden")).sort()).toEqual([
+    ".gitattributes",
+    ".gitignore",
+    "manifest.json",
+  ]);
   rmSync(join(own, "lab.yaml"));
   expect([(await record("printf old;:")).code, (await record("printf new;:")).code]).toEqual([
     2, 0,

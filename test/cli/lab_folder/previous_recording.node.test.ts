@@ -108,16 +108,29 @@ describe("after a change was recorded", () => {
 
   test("an exam shows a failure that the missing change doesn't explain, unless it is known", async () => {
     expect(await exam(mixed)).toMatch(/^2 of 2 cases failed: a, b\nFAILED {2}rule\/b/);
-    expect(await exam(mixed, "--format=junit")).toMatch(CAUSE);
+    expect(await exam(mixed, "--format=junit")).not.toContain("previous recording");
     const list = write(folder, "known.txt", "rule/b\n");
     expect(await exam(mixed, "--known-failing", list)).toMatch(/^.*\ncause .* in 1 failing case/);
   });
 
-  test("--cross omits the old texts, whichever program comes first", async () => {
+  test("--cross names the old program and omits the old texts, whichever program comes first", async () => {
     for (const [first, second] of ["on", "no"]) {
-      const log = await exam(port(first), "--program", port(second), "--cross");
+      const names = `--names=${first},${second}`;
+      const log = await exam(port(first), "--program", port(second), names, "--cross");
+      expect(log.match(/cause .*/g)).toEqual([
+        "cause     found: The output of o equals the previous recording in 2 failing cases",
+      ]);
       expect(log).toContain('Row "version"\n');
       expect(log).not.toContain("The old ");
+    }
+  });
+
+  test("--cross blames no missing change if a third program has another output", async () => {
+    for (const versions of ["nox", "xon", "oxn"]) {
+      const [first, ...others] = [...versions].map(port);
+      const log = await exam(first, ...others.map((other) => `--program=${other}`), "--cross");
+      expect(log).toMatch(/^2 of 2 cases failed/m);
+      expect(log).not.toContain("previous recording");
     }
   });
 
@@ -131,6 +144,16 @@ describe("after a change was recorded", () => {
     });
     expect(stdout).toMatch(LEAD);
   });
+});
+
+test("the cause is only likely if another failing case has no previous recording", async () => {
+  const lab = writeLab("", { "cases.tsv": "-n 1\ta\n" });
+  await record(lab, port("o"));
+  write(lab, "cases.tsv", FILES["cases.tsv"]);
+  await record(lab, port("n"));
+  const { stderr: _, ...reports } = await examine(lab, bodyOf("o"));
+  expect(reports.text).toMatch(/^cause +likely: .* previous recording in 1 of 2 failing cases/m);
+  for (const report of Object.values(reports)) expect(report).not.toContain("found: The output");
 });
 
 test("--cross lists neither all hashes nor all crashes of a large recorded lab", async () => {
