@@ -1,6 +1,7 @@
 /**
  * Follows docs/own_labs.md with the real ports. A specification change is applied to the Rust and
- * Go ports, but "forgotten" in the C++ port, which every check must then catch.
+ * Go ports, but "forgotten" in the C++ port, which every check must then catch. So are the changes
+ * that follow it.
  */
 import {
   appendFileSync,
@@ -49,6 +50,15 @@ interface Change {
   readonly layout?: Edit;
   /** The expected output of the exported tests for the forgotten port. */
   readonly testOutput: RegExp;
+  readonly later?: readonly LaterChange[];
+}
+
+/** Replaces the previous edit of each port's node. */
+interface LaterChange {
+  /** Absent for a revert to the original source. */
+  readonly edit?: Omit<Edit, "file">;
+  /** Whether a published case shows the change. */
+  readonly altersHash: boolean;
 }
 
 const insertion = (file: string, from: string, added: string): Edit => ({
@@ -87,11 +97,18 @@ const CHANGES: readonly Change[] = [
       cpp: shorterTimer("src/zab/node.cpp"),
     },
     testOutput: /^ *hint /m,
+    later: [
+      { altersHash: true },
+      { edit: { from: " = 50", to: " = 40" }, altersHash: false },
+      { edit: { from: " = 150", to: " = 100" }, altersHash: true },
+    ],
   },
 ];
 
 /** What the logs say before the change is recorded, and afterwards. */
 const UNRECORDED = /on purpose, cpp doesn't have the change yet/;
+const ONLY_CPP_OUTDATED = /^cpp: .*\ncause +found: The output equals the previous recording/m;
+const ONLY_CPP_DIFFERS = /rust and go agree; cpp differs/;
 const OUTDATED = /cause +found: The output equals (the|this case's) previous recording/;
 
 /** Applies the manual's edits to the example workflow. */
@@ -238,8 +255,8 @@ async function examineChange(tally: Tally, change: Change, folder: string): Prom
   await shell(printed("assay record"), 0, /^updated/m);
 
   const [recordedStep = "", crossStep = ""] = listActionSteps(editWorkflow(workflow));
-  await shell(recordedStep, 1, /^cpp: .*\ncause +found: The output equals the previous recording/m);
-  await shell(crossStep, 1, /rust and go agree; cpp differs/);
+  await shell(recordedStep, 1, ONLY_CPP_OUTDATED);
+  await shell(crossStep, 1, ONLY_CPP_DIFFERS);
 
   await withOracle(folder, async (origin) => {
     const routes = oracleRoutes(origin, folder);
@@ -250,6 +267,21 @@ async function examineChange(tally: Tally, change: Change, folder: string): Prom
   });
   await shell(recordedStep);
   await shell(crossStep, 0, /cases: rust, go and cpp agree/);
+
+  for (const { edit, altersHash } of change.later ?? []) {
+    const apply = async (port: Port) => {
+      const { file } = change.edits[port.name] as Edit;
+      const changed = edit && (await buildChanged(port, { file, ...edit }));
+      install(port, changed ?? programOf(port, ZAB.program));
+    };
+    await Promise.all(PORTS.filter((port) => port !== forgotten).map(apply));
+    if (altersHash) await shell(recordedStep, 1, UNRECORDED);
+    await shell(printed("assay record"), 0, altersHash ? /^updated/m : /no hash changed/);
+    if (altersHash) await shell(recordedStep, 1, ONLY_CPP_OUTDATED);
+    await shell(crossStep, 1, ONLY_CPP_DIFFERS);
+    await apply(forgotten);
+    await shell(recordedStep);
+  }
 }
 
 export async function examineChanges({ tally, ports }: DeepRun): Promise<void> {
