@@ -100,7 +100,7 @@ const CHANGES: readonly Change[] = [
     later: [
       { altersHash: true },
       { edit: { from: " = 50", to: " = 40" }, altersHash: false },
-      { edit: { from: " = 150", to: " = 100" }, altersHash: true },
+      { edit: { from: " = 150", to: " = 30" }, altersHash: true },
     ],
   },
 ];
