@@ -13,6 +13,8 @@ async function rejectedInputs(config: string, suite: unknown) {
   return cases.filter(({ isRejected }) => isRejected).map(({ input }) => input?.text);
 }
 
+const expecting = (lab: string) => lab.replace("[out]", "[out, result]");
+
 const withResults = (...results: unknown[]) =>
   results.map((result, i) => ({ in: `${i}`, out: 1, result }));
 
@@ -73,31 +75,66 @@ test.each([
 });
 
 test.each([
-  [TABLE_LAB, "in,out,result\n0,1,TRUE\n1,1,FALSE"],
-  [TABLE_LAB, "in,out,result\n0,1,1\n1,1,0"],
-  [TABLE_LAB, "in,out,result\n0,1,x\n1,1,"],
-  [JSON_LAB, withResults("yes", "no")],
-  [JSON_LAB, withResults(1, 0)],
-  [`${JSON_LAB}\nwhere: result`, withResults(1, 0, undefined)],
+  [TABLE_LAB, "in,out,result\n0,1,TRUE\n1,1,FALSE", '"FALSE"'],
+  [TABLE_LAB, "in;out;result\n0;1;WAHR\n1;1;FALSCH", "VALUE", '"FALSCH"'],
+  [TABLE_LAB, "in,out,result\n0,1,valid\n1,1,invalid", "VALUE", "invalid"],
+  [TABLE_LAB, "in,out,result\n0,1,x\n1,1,", "VALUE", '""'],
+  [expecting(TABLE_LAB), "in,out,result\n0,1,x\n1,1,", '""'],
+  [expecting(TABLE_LAB), "in,out,result\n0,1,x\n1,1, ", '" "'],
+  [JSON_LAB, withResults("good", "not good"), "VALUE", '"not good"'],
+  [JSON_LAB, withResults(true, 0), "0"],
+  [JSON_LAB, withResults([1], []), "[]"],
+  [`${JSON_LAB}\nwhere: result`, withResults(1, 0, undefined), "VALUE", "0"],
 ])(
-  "a negated path that misses a word for false is refused, and the remedy works: %#",
-  async (lab, suite) => {
-    const { message } = await rejectedInputs(`${lab}\nrejected: [in, {not: result}]`, suite).catch(
-      (error) => error,
-    );
-    const [, remedy] = /means invalid, write (rejected: \[in, .*\]), or remove/.exec(message);
-    expect(await rejectedInputs(`${lab}\n${remedy}`, suite)).toEqual(["1"]);
+  "a negated path that marks no case is refused, and the remedy works: %#",
+  async (lab, suite, named, value = "") => {
+    const open = (rejected: string) => rejectedInputs(`${lab}\n${rejected}`, suite);
+    const { message } = await open("rejected: [in, {not: result}]").catch((error) => error);
+    expect(message).toContain(`. If ${named} means invalid, write`);
+    const [remedy] = /rejected: \[in, .*\]/.exec(message);
+    expect(await open(remedy.replace("VALUE", value))).toEqual(["1"]);
   },
 );
 
 test.each([
-  [withResults(true, "yes", 1), []],
-  [withResults([], {}, "", "ok"), []],
-  [withResults(0, false), ["1"]],
-  [withResults("no", undefined), ["1"]],
-])("a negated path is accepted for %j", async (suite, rejected) => {
-  expect(await rejectedInputs(`${JSON_LAB}\nrejected: {not: result}`, suite)).toEqual(rejected);
+  [JSON_LAB, withResults(true, true), []],
+  [TABLE_LAB, "in,out,result\n0,1,TRUE\n1,1,true", []],
+  [JSON_LAB, withResults(0, false), ["1"]],
+  [JSON_LAB, withResults("no", undefined), ["1"]],
+  [JSON_LAB, withResults(true, false, null, undefined), ["1", "2", "3"]],
+  [expecting(JSON_LAB), withResults(0, "no", "", []), []],
+  [expecting(JSON_LAB), withResults(1, null, null), ["1", "2"]],
+  [expecting(TABLE_LAB), "in,out,result\n0,1,0\n1,1,FALSE", []],
+  [JSON_LAB.replace("[out]", "[result.n]"), withResults({ n: 0 }), []],
+  [JSON_LAB.replace("[out]", "[result.n]"), withResults({ n: 0 }, null, undefined), ["1", "2"]],
+])("a negated path is accepted: %#", async (lab, suite, rejected) => {
+  expect(await rejectedInputs(`${lab}\nrejected: {not: result}`, suite)).toEqual(rejected);
 });
+
+test("a section needs no invalid case if another has one", async () => {
+  const sections = "sections: {a: {where: in=0}, b: {where: in=1}}\nrejected: {not: result}";
+  const suite = withResults("yes", false);
+  expect(await rejectedInputs(`${JSON_LAB}\n${sections}`, suite)).toEqual(["1"]);
+});
+
+test.each([
+  [[false, undefined], "false, (absent)", ["2"]],
+  [[undefined, null], "(absent), null", ["1"]],
+  [[false, null, undefined], "false, null, (absent)", ["3"]],
+])(
+  "a negated path is refused if it marks the expected values %j, and both remedies work",
+  async (results, values, invalid) => {
+    const open = (rejected: string) =>
+      rejectedInputs(`${expecting(JSON_LAB)}\n${rejected}`, withResults(true, ...results));
+    const { message } = await open("rejected: {not: result}").catch((error) => error);
+    expect(message).toContain(
+      `lab.yaml:7: rejected marks the cases in which result is any of ${values},`,
+    );
+    const [, ifAnswers, ifInvalid] = /Write (.*), keeping .* write (.*)$/.exec(message);
+    expect(await open(ifAnswers)).toEqual(invalid);
+    expect(await open(ifInvalid)).toEqual(results.map((_, i) => `${i + 1}`));
+  },
+);
 
 test("an empty mark is refused if cases need no answer, but not if they are recorded", async () => {
   const suite = withResults([], ["why"]);
