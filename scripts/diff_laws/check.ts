@@ -1,4 +1,3 @@
-import { isDeepStrictEqual } from "node:util";
 import { compare } from "../../src/files/compare/compare.ts";
 import { OptionError } from "../../src/files/compare/option_error.ts";
 import type { CompareOptions } from "../../src/files/diff/compare_options.ts";
@@ -72,12 +71,8 @@ export async function checkLaws(
 
   if (outcome === "match" && report?.expected.sha256 !== report?.actual.sha256) {
     const isSaid = report?.files?.caveat === "all-ignored";
-    const isComparedWhole = format.isWrapper && isDeepStrictEqual(tables[0], tables[1]);
     const isTrue = areAllIgnored(tables, model);
-    law(
-      "an empty match says so",
-      isSaid === isTrue || (isTrue && (format.hasOtherValues ?? isComparedWhole) === true),
-    );
+    law("an empty match says so", isSaid === isTrue || (isTrue && format.hasOtherValues === true));
   }
 
   if (outcome === "match") {

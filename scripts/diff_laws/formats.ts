@@ -26,10 +26,8 @@ export interface LawFormat {
    * the same bytes in that form.
    */
   reread?(row: Row): Row;
-  /** Set if the files have values outside the model's rows, such as a header. */
+  /** Set if the files have more than the model's values, such as a header or a list's length. */
   readonly hasOtherValues?: true;
-  /** Set if the format wraps another one. Equal contents are then compared whole, as bytes. */
-  readonly isWrapper?: true;
   /** The rule as a path for `--ignore` or `--only`; null if the format can't express it. */
   path(rule: ModelRule): string | null;
 }
@@ -118,6 +116,7 @@ export const LAW_FORMATS: Readonly<Record<string, LawFormat>> = {
   json: {
     fileName: "table.json",
     form: "value spelling",
+    hasOtherValues: true,
     write: (rows, isIndented) => Buffer.from(JSON.stringify({ rows }, null, isIndented ? 1 : 0)),
     path: pathFormatter("rows"),
   },
@@ -201,32 +200,42 @@ export const LAW_FORMATS: Readonly<Record<string, LawFormat>> = {
   },
   cbor: {
     fileName: "table.cbor",
+    hasOtherValues: true,
     form: "member order",
     write: (rows, isReversed) => cbor({ rows: isReversed ? rows.map(reversed) : rows }),
     path: pathFormatter("rows"),
   },
   msgpack: {
     fileName: "table.msgpack",
+    hasOtherValues: true,
     form: "value spelling",
     write: (rows, forceIntegerToFloat) => msgpack(rows, { forceIntegerToFloat }),
     path: pathFormatter(""),
   },
   protobuf: {
     fileName: "table.pb",
+    hasOtherValues: true,
     options: { proto: [{ name: "table.proto", text: PROTO }], message: "Table" },
     write: (rows) => protobuf(rows, true),
     path: pathFormatter("rows"),
   },
   "protobuf without a schema": {
     fileName: "table.pb",
+    hasOtherValues: true,
     lacksFloats: true,
     write: (rows) => protobuf(rows, false),
     path: pathFormatter("1", 0, (column) => String(COLUMNS.indexOf(column) + 1)),
   },
-  der: { fileName: "table.der", lacksFloats: true, write: der, path: derPath },
+  der: {
+    fileName: "table.der",
+    hasOtherValues: true,
+    lacksFloats: true,
+    write: der,
+    path: derPath,
+  },
   pem: {
     fileName: "table.pem",
-    isWrapper: true,
+    hasOtherValues: true,
     lacksFloats: true,
     form: "value spelling",
     write(rows, isWindows) {

@@ -3,10 +3,11 @@ import { FULL_SCOPE, type SelectionScope } from "../selection.ts";
 import type { Tree } from "../tree.ts";
 import { Members } from "./members.ts";
 import { ignoreReason } from "./node_hashes.ts";
+import { mayBeAbsent } from "./pair_selected.ts";
 
 /**
- * Whether `scope` excludes every value in all trees. `top` returns the node that `scope` applies
- * to.
+ * Whether `scope` excludes everything in all trees: values, keys and the lengths of lists. The
+ * number of lines doesn't count. `top` returns the node that `scope` applies to.
  */
 export function* areAllIgnored(
   trees: readonly Tree[],
@@ -15,21 +16,28 @@ export function* areAllIgnored(
   top = (tree: Tree) => tree.root,
 ): Work<boolean> {
   let hasIgnored = false;
-  function* hasCompared(tree: Tree, node: number, at: SelectionScope): Work<boolean> {
+  /** A node `isPart` if its presence counts, unlike that of a line or the whole file. */
+  function* hasCompared(
+    tree: Tree,
+    node: number,
+    at: SelectionScope,
+    isPart = false,
+  ): Work<boolean> {
     if (ignoreReason(tree, node, at) !== null) {
       hasIgnored = true;
-      return false;
+      return isPart && !mayBeAbsent(tree, node, at);
     }
     if (at === FULL_SCOPE || tree.shape(node) === "value") return true;
     const members = tree.shape(node) === "record" ? new Members(tree, node) : null;
     const parts = members?.parts ?? tree.parts(node);
-    // An empty field is a value too, even if a rule could match something inside it.
-    if (parts.length === 0) return node !== top(tree) && !at.isOnly;
+    // Only lines are numbered from 1.
+    const hasLines = members === null && (tree.index?.(node, 0) ?? 0) !== 0;
+    if (isPart && !hasLines && !at.isOnly) return true;
     for (let i = 0; i < parts.length; i++) {
       if (counter.shouldYieldAfter(2)) yield;
       const part = parts[i] as number;
       const inner = members?.scope(i, at) ?? at.element(tree, node, i, part);
-      if (yield* hasCompared(tree, part, inner)) return true;
+      if (yield* hasCompared(tree, part, inner, !hasLines)) return true;
     }
     return false;
   }

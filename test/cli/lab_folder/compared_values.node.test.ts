@@ -32,15 +32,34 @@ const run = (command: string, lab: string, ...more: string[]) =>
 test.each([
   ["JSON Lines", "ignore: [line]", [TRACE, TRACE]],
   ["every field", "ignore: [..at, ..pc]", [TRACE]],
+  ["every field of lines that may be empty", "ignore: [..at]", ['{"at":1}\n{}\n']],
+  ["every line of a trace", 'ignore: ["line[]"]', [TRACE]],
+  ["a whole list", "ignore: [errors]", ['{"errors":["a"]}']],
+  ["the only element of a list", 'ignore: ["[0]"]', ['["a"]']],
   ["every column", "ignore: [a, b]", ["a,b\n1,2\n"]],
-  ["a line of text", "ignore: [line[1]]", ["done\n"]],
+  ["a line of text", 'ignore: ["line[1]"]', ["done\n"]],
   ["a compressed file", "ignore: [line]", [gzipSync(TRACE)]],
   ["every byte", "ignore: [0..99]", [Uint8Array.of(0, 1, 2)]],
   ["all but empty outputs", "ignore: [error]", ["", ERROR, "{}\n"]],
 ])("a lab that ignores %s is refused", async (_, option, outputs) => {
-  const quoted = option.replace("line[1]", '"line[1]"');
-  const { code, stderr } = await run("exam", labOf(quoted, outputs));
-  expect([code, stderr]).toEqual([2, expect.stringContaining(`${REFUSAL} ${option},`)]);
+  const { code, stderr } = await run("exam", labOf(option, outputs));
+  const named = option.replaceAll('"', "");
+  expect([code, stderr]).toEqual([2, expect.stringContaining(`${REFUSAL} ${named},`)]);
+});
+
+test.each([
+  ["a key", "ignore: [..text]", '{"age":{"text":"low"}}', '{"mail":{"text":"low"}}'],
+  ["a key in a line", "ignore: [..at]", '{"a":{"at":1}}\n{}\n', '{"b":{"at":1}}\n{}\n'],
+  ["a selected key", "only: [a]\nignore: [a.at]", '{"a":{"at":1}}', "{}"],
+  ["a list's length", 'ignore: ["errors[]"]', '{"errors":["a"]}', '{"errors":["a","b"]}'],
+  ["the output's length", 'ignore: ["[]"]', '["a"]', '["a","b"]'],
+  ["a length in a line", 'ignore: ["line[][]"]', "[1]\n[2]\n", "[1]\n[2,3]\n"],
+])("a lab that compares only %s tells programs apart", async (_, option, right, wrong) => {
+  const lab = labOf(option, [right]);
+  expect((await run("exam", lab)).code).toBe(0);
+  expect((await runCli(["exam", "--lab", lab, "--program", `printf '%s' '${wrong}'`])).code).toBe(
+    1,
+  );
 });
 
 test.each([
