@@ -78,6 +78,18 @@ test.each<[string, unknown, leftOut: number, unused: number]>([
   },
 );
 
+test.each([
+  ["untaken cases", "[].tests[]", { tests: [{ in: "2" }, { in: "3" }, ONE] }, 2],
+  ["only taken cases", "[].tests[]", { tests: [ONE] }, 0],
+  ["deeper cases", "[].tests[][]", { tests: [[{ in: "2" }, ONE], [{ in: "3" }]] }, 2],
+  ["its input and answer", "[][]", { in: { a: 1 }, out: { b: 2 }, more: ONE }, 0],
+])("a taken case that holds %s leaves out the right number", async (_, cases, group, leftOut) => {
+  const sections = `sections: {top: {cases: "[]"}, deep: {cases: "${cases}"}}`;
+  const config = `files: s.json\ninput: [in]\nexpected: [out]\nwhere: out\n${sections}`;
+  const lab = await openLab(config, { "s.json": JSON.stringify([{ ...ONE, ...group }]) });
+  expect(lab).toMatchObject({ leftOut, unusedEntries: 0 });
+});
+
 test("lab.yaml isn't counted as a skipped file of cases", async () => {
   const config = 'files: "*.yaml"\ncases: .\ninput: in';
   expect(await openLab(config, { "s.yaml": "in: a" })).toMatchObject({ leftOut: 0 });
