@@ -86,7 +86,7 @@ function placeIn(formatDiff: FormatDiff, first: number): DivergenceLocation | nu
   if (places === null) return placeInJson(formatDiff, first);
   if (places.moved !== null) {
     const moved = actual.fileOffset(places.moved.start);
-    const offset = formatDiff.ignored.length === 0 ? first : Math.max(first, moved);
+    const offset = mayIgnoreBytes(formatDiff) ? moved : first;
     return placeOf("lines", "utf8", { start: Math.min(moved, offset), offset });
   }
   // Leave an encoding mismatch to the byte comparison, which puts a byte order mark in line 1.
@@ -99,6 +99,11 @@ function placeIn(formatDiff: FormatDiff, first: number): DivergenceLocation | nu
     : {};
   const at = { start: actual.fileOffset(broken.start), offset: actual.fileOffset(broken.offset) };
   return placeOf(`line ${broken.line}`, "utf8", at, right as string | null, wrong as string | null);
+}
+
+/** Whether the first differing byte may be ignored. `ignored` omits the masks in wrong lines. */
+function mayIgnoreBytes({ ignored, masks }: FormatDiff): boolean {
+  return ignored.length > 0 || LineMask.of(masks) !== null;
 }
 
 /** The differing line that has the JSON syntax error, if there is one. */
@@ -121,7 +126,7 @@ function placeOfLine(
   place: LineDifference,
   first: number,
 ): DivergenceLocation {
-  const { contents, masks, ignored } = formatDiff;
+  const { contents, masks } = formatDiff;
   const [inExpected, inActual] = [
     lineAt(formatDiff, 0, place.offsets[0]),
     lineAt(formatDiff, 1, place.offsets[1]),
@@ -142,10 +147,9 @@ function placeOfLine(
       : firstDifference(masked(inExpected.rest), masked(inActual.rest));
   const wrong = place.offsets[1] + (mask?.offsetIn(inActual.rest, equal) ?? equal);
   const { fileOffset } = contents[1];
-  // If anything is ignored, `first` may be an ignored byte, so use the offset found above.
   const at = {
     start: fileOffset(inActual.start),
-    offset: ignored.length === 0 ? first : fileOffset(wrong),
+    offset: mayIgnoreBytes(formatDiff) ? fileOffset(wrong) : first,
   };
   const [expected, actual] = [lacks("added") ? null : texts[0], lacks("missing") ? null : texts[1]];
   const line = placeOf(`line ${lineNumberAt(formatDiff, place)}`, "utf8", at, expected, actual);

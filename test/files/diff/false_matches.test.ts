@@ -158,3 +158,16 @@ test.each([
 ])("a stream of JSON may hold scalars: %j and %j are a %s", async (expected, actual, verdict) => {
   expect((await reportOn(expected, actual, { ignore: ["value spelling"] })).verdict).toBe(verdict);
 });
+
+test.each([
+  ["a line", "pid=100 role=leader\ndone\n", "pid=2345 role=follower\ndone\n", "pid=", ".log", 14],
+  ["a timestamp's line", "10:00:00 up\n", "10:00:07 down\n", "timestamps", ".log", 9],
+  ["a cell", "a,b\npid=1 x,2\n", "a,b\npid=3 y,2\n", "pid=", ".csv", 10],
+  ["a moved line", "pid=1 a\npid=1 b\nc\n", "pid=2 b\npid=1 a\nc\n", "pid=", ".log", 0],
+])(
+  "the byte of %s isn't in an ignored value",
+  async (_, expected, actual, name, ending, offset) => {
+    const report = await reportOn(expected, actual, { ignore: [name] }, ending);
+    expect(report.first_divergence?.offset).toBe(offset);
+  },
+);
