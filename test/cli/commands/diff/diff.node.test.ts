@@ -153,6 +153,37 @@ describe("assay diff with a layout", () => {
   });
 });
 
+describe("--ignore with an offset from the report", () => {
+  const [zeros, other] = [new Uint8Array(120), new Uint8Array(120).fill(1, 104, 105)];
+  const withFields = (fields: string) => {
+    const types = "types: {part: {seq: [{id: n, type: u2}, {id: blob, size: 110}]}}";
+    const text = `meta: {id: t, endian: le}\nseq: [${fields}]\n${types}`;
+    return ["--layout", write(temporaryFolder(), "t.ksy", text)];
+  };
+
+  test.each([
+    ["@0x68", null],
+    ["@0x68", "{id: n, type: u4}"],
+    ["blob[0x64]", "{id: n, type: u4}, {id: blob, size-eos: true}"],
+    ["part.blob[0x65]", "{id: flag, type: b1}, {id: part, type: part}"],
+  ])("refuses %s, and gives the range that works", async (name, fields) => {
+    const compare = (...more: string[]) =>
+      diff(zeros, other, ...(fields === null ? [] : withFields(fields)), ...more);
+    expect((await compare()).first).toContain(`byte 104: ${name} is`);
+    const { code, stderr } = await compare("--ignore", name);
+    expect([code, stderr]).toEqual([2, expect.stringContaining("write 0x68..0x68,")]);
+    expect((await compare("--ignore", "0x68..0x68")).code).toBe(0);
+  });
+
+  test.each([
+    ["blob[0x67]", "{id: name, type: strz, encoding: ascii}, {id: blob, size: 110}"],
+    ["parts[0].blob[0x66]", "{id: parts, type: part, repeat: expr, repeat-expr: 1}"],
+  ])("points to the report's byte for %s, whose offset may vary", async (name, fields) => {
+    const { stderr } = await diff(zeros, other, ...withFields(fields), "--ignore", name);
+    expect(stderr).toContain('with the number after "byte" in the report');
+  });
+});
+
 test("an ignored bit field doesn't hide the other bits of its byte", async () => {
   const settings = async (byte: number) =>
     (await diff(GAME, changed(8, 1, byte), "--layout", layout, "--ignore", "flags.level")).first;

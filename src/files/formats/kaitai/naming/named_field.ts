@@ -1,3 +1,4 @@
+import { hexOffset } from "../../../../base/hex.ts";
 import { didYouMean } from "../../../../base/text/near_names.ts";
 import {
   type Path,
@@ -15,6 +16,7 @@ import {
 } from "../layout/field_type.ts";
 import type { LayoutNames } from "../layout/layout_names.ts";
 import type { LayoutFile } from "../layout/read_layout.ts";
+import { bytesOfFields } from "../layout/size_of_type.ts";
 import { withUnusedBits } from "../layout/unused_bits.ts";
 
 /** The maximum number of field names searched for a spelling suggestion. */
@@ -33,6 +35,8 @@ interface FieldOnPath {
  * layout has that field.
  */
 export function describeUnknownField(layout: LayoutFile, name: string): string | null {
+  const inBlock = describeOffsetInBlock(layout, name);
+  if (inBlock !== null) return inBlock;
   const path = readPath(name) ?? [];
   const keys = path.flatMap((step, i) => ("key" in step ? [keyPath(path, i, step.key)] : []));
   const unknown = [path, ...keys].find((candidate) => fieldsAlong(layout, candidate) === null);
@@ -40,6 +44,39 @@ export function describeUnknownField(layout: LayoutFile, name: string): string |
   const text = unknown === path ? name : pathText(wildcardPath(unknown));
   const remedy = didYouMean(text, namesIn(layout), "use a name from the report");
   return `${unknown === path ? "is" : "has a key that is"} not a field of the layout; ${remedy}`;
+}
+
+export function adviseOnRange(offset: number): string {
+  const from = hexOffset(offset);
+  return `to ignore that byte, write ${from}..${from}, or a longer range`;
+}
+
+/** Explains a path such as `blob[0x64]`, which reports give for bytes in a field; else null. */
+function describeOffsetInBlock(layout: LayoutFile, name: string): string | null {
+  const [, block = "", offset] = /^(.+)\[(0x[0-9a-f]+)\]$/i.exec(name) ?? [];
+  const passed = fieldsAlong(layout, readPath(block) ?? []) ?? [];
+  const types = passed.slice(-1).flatMap(({ field }) => possibleTypes(field.type));
+  if (!types.some(({ kind }) => kind === "bytes")) return null;
+  const start = fixedOffsetOf(layout, passed);
+  const advice =
+    start === null
+      ? 'to ignore that byte, write a range such as 16..16, with the number after "byte" in the report'
+      : adviseOnRange(start + Number(offset));
+  return `is an offset in ${block}, not a field; ${advice}. For the whole field, write ${block}`;
+}
+
+/** Where the last field starts in every file; null if that may vary. */
+function fixedOffsetOf({ files }: LayoutFile, passed: readonly FieldOnPath[]): number | null {
+  let offset = 0;
+  for (const { field, within } of passed) {
+    if (field.repeat !== null || field.type.kind === "switch") return null;
+    try {
+      offset += bytesOfFields(within, within.fields.slice(0, within.fields.indexOf(field)), files);
+    } catch {
+      return null;
+    }
+  }
+  return offset;
 }
 
 /** The path of the member `key` in the element that step `i` leads to. */
