@@ -7,6 +7,7 @@ import { joinedNotes } from "../../exam/verdict/decide_case.ts";
 import type { KnownFailing } from "../../exam/verdict/known_failing/known_failing.ts";
 import { standingOf, standingOfReport } from "../../exam/verdict/standing.ts";
 import { parseJobs } from "../arguments/options.ts";
+import { countProgress } from "../output/progress.ts";
 import type { Streams } from "../program/user_program.ts";
 import { inParallel } from "../system/in_parallel.ts";
 import type { ExamColumn, ExaminedLab } from "./examine.ts";
@@ -57,8 +58,7 @@ export async function rerunStreamedCases<TCase extends NamedCase>(
     const isDue = (isFixed || isFailureDue(ruled)) && holds("isStreamed", testCase);
     return isDue ? { testCase, result, isFixed } : [];
   });
-  const unfixed = await inParallel(due, parseJobs(commandLine), async (run) => {
-    const { testCase, result, isFixed } = run;
+  const rerun = async ({ testCase, result, isFixed }: (typeof due)[number]) => {
     const alone = await column.examine(testCase);
     if (alone === null) return [];
     if (isFixed) column.results.set(testCase, alone);
@@ -68,7 +68,12 @@ export async function rerunStreamedCases<TCase extends NamedCase>(
     const note = joinedNotes(`this case ${how} when it runs alone; ${ADVICE}`, result.note);
     column.results.set(testCase, { ...result, is_stream_only: true, note });
     return [];
-  });
+  };
+  const unfixed = await countProgress(
+    due.length,
+    (advance) => inParallel(due, parseJobs(commandLine), (run) => rerun(run).finally(advance)),
+    (done, total) => `${plural(total - done, "case")} left to rerun alone`,
+  );
   const [first, ...others] = unfixed.flat();
   if (first === undefined) return [];
   const more =

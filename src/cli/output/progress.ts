@@ -16,8 +16,12 @@ import { showCount } from "./terminal/status_line.ts";
 /** Such as "3 of 8 done". Null before the first case ends, and in uncounted phases. */
 let count: string | null = null;
 
-export function showProgress(done: number, total: number): void {
-  const text = done === total ? null : `${done} of ${total} done`;
+function describeDone(done: number, total: number): string {
+  return `${done} of ${total} done`;
+}
+
+export function showProgress(done: number, total: number, describe = describeDone): void {
+  const text = done === total ? null : describe(done, total);
   count = done === 0 ? null : text;
   showCount(text);
 }
@@ -26,11 +30,12 @@ export function showProgress(done: number, total: number): void {
 export async function countProgress<T>(
   total: number,
   run: (advance: () => void) => Promise<T>,
+  describe = describeDone,
 ): Promise<T> {
   let done = 0;
-  showProgress(done, total);
+  showProgress(done, total, describe);
   try {
-    return await run(() => showProgress(++done, total));
+    return await run(() => showProgress(++done, total, describe));
   } finally {
     showProgress(total, total);
   }
