@@ -20,6 +20,20 @@ const PAIRS = "input: t/*.in\nexpected: t/*.out";
 test.each<[string, Files, string, number]>([
   [`${PAIRS}\nrejected: t/*_fail.in`, empty("t/a.in t/a.out t/b_fail.in"), "t/a !t/b_fail", 0],
   [`${PAIRS}\nrejected: t/*.in`, empty("t/a.in t/a.out t/b.in"), "t/a !t/b", 0],
+  [
+    `${PAIRS}\nrejected: t/b.in\nskip: t/b.out`,
+    empty("t/a.in t/a.out t/b.in t/b.out"),
+    "t/a !t/b",
+    0,
+  ],
+  [
+    "input: t/*\nexpected: t/*.out\nrejected: t/b*\nskip: t/b.out",
+    empty("t/a t/a.out t/b t/b.out"),
+    "t/a !t/b",
+    0,
+  ],
+  [`${PAIRS}\nskip: t/b.*`, empty("t/a.in t/a.out t/b.in t/b.out"), "t/a", 1],
+  ["input: t/*.in\nexpected: []\nrejected: t/b.in", empty("t/a.in t/b.in"), "t/a !t/b", 0],
   ["input: t/*\nexpected: t/*\nrejected: t/b", empty("t/a t/b"), "t/a !t/b", 0],
   ["input: [t/*.x, t/*.y]\nexpected: t/*.z", empty("t/a.x t/a.y t/a.z"), "t/a.x t/a.y", 0],
   ["input: [a/*, b/*]\nexpected: [c/*, d/*]", empty("a/1 b/2 c/1 d/2"), "a/1 b/2", 0],
@@ -145,3 +159,10 @@ test.each(["t/a", "t/new", "layout.ksy"])(
     expect((await watched.current()).sha256).not.toBe(first.sha256);
   },
 );
+
+test("a valid input whose expected output is skipped is refused", async () => {
+  const lab = writeLab(`${PAIRS}\nskip: t/b.out`, empty("t/a.in t/a.out t/b.in t/b.out"));
+  await expect(openLabFolder(lab)).rejects.toThrow(
+    "skip excludes t/b.out, the expected output for t/b.in; skip both or neither, or add the input to rejected",
+  );
+});

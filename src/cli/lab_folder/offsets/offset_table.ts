@@ -21,6 +21,7 @@
  * fails. More rows than the total are fine: git merges two branches that each add a case without
  * adding up their totals. A macOS metadata file needs no row (metadata_files.ts).
  */
+
 import { areEqual } from "../../../base/bytes.ts";
 import { plural } from "../../../base/text/plural.ts";
 import { shellSyntaxIn, splitWords } from "../../../base/text/split_words.ts";
@@ -32,6 +33,7 @@ import {
   ignoredBy,
   readGoldenDump,
 } from "../../../custom_labs/custom_lab.ts";
+import { hasBuiltJson } from "../../../custom_labs/json_suites/suite_pieces.ts";
 import {
   CONFIG_FILE,
   LAYOUT_FILE,
@@ -141,7 +143,7 @@ export async function hasDigests({ files, cases }: CustomLab): Promise<boolean> 
   return false;
 }
 
-function requireExactBytes({ ignored, isSplit, options, printsHash }: CustomLab): void {
+function requireExactBytes({ cases, ignored, isSplit, options, printsHash }: CustomLab): void {
   if (isSplit) {
     throw new LabFileError(
       `${CONFIG_FILE}: the cases are inside JSON files, but an exported test needs a file for each; use assay exam`,
@@ -155,7 +157,8 @@ function requireExactBytes({ ignored, isSplit, options, printsHash }: CustomLab)
   const spelling = isDecoding(options.as) ? [`the spelling of ${options.as}`] : [];
   const names = [...ignored, ...spelling];
   if (names.length === 0) return;
-  const file = ignoredBy(options).length + spelling.length > 0 ? CONFIG_FILE : LAYOUT_FILE;
+  const isInConfig = ignoredBy(options).length + spelling.length > 0 || cases.some(hasBuiltJson);
+  const file = isInConfig ? CONFIG_FILE : LAYOUT_FILE;
   throw new LabFileError(
     `${file}: ${names.join(", ")} may differ, but an exported test compares exact bytes; use assay exam`,
   );
