@@ -76,21 +76,21 @@ test.each([
 
 test.each([
   [TABLE_LAB, "in,out,result\n0,1,TRUE\n1,1,FALSE", '"FALSE"'],
-  [TABLE_LAB, "in;out;result\n0;1;WAHR\n1;1;FALSCH", "VALUE", '"FALSCH"'],
-  [TABLE_LAB, "in,out,result\n0,1,valid\n1,1,invalid", "VALUE", "invalid"],
-  [TABLE_LAB, "in,out,result\n0,1,x\n1,1,", "VALUE", '""'],
+  [TABLE_LAB, "in;out;result\n0;1;WAHR\n1;1;FALSCH", '"FALSCH"'],
+  [TABLE_LAB, "in,out,result\n0,1,valid\n1,1,invalid", "invalid"],
+  [TABLE_LAB, "in,out,result\n0,1,x\n1,1,", '""'],
   [expecting(TABLE_LAB), "in,out,result\n0,1,x\n1,1,", '""'],
   [expecting(TABLE_LAB), "in,out,result\n0,1,x\n1,1, ", '" "'],
-  [JSON_LAB, withResults("good", "not good"), "VALUE", '"not good"'],
+  [JSON_LAB, withResults("good", "not good"), '"not good"'],
   [JSON_LAB, withResults(true, 0), "0"],
   [JSON_LAB, withResults([1], []), "[]"],
-  [`${JSON_LAB}\nwhere: result`, withResults(1, 0, undefined), "VALUE", "0"],
+  [`${JSON_LAB}\nwhere: result`, withResults(1, 0, undefined), "0"],
 ])(
   "a negated path that marks no case is refused, and the remedy works: %#",
-  async (lab, suite, named, value = "") => {
+  async (lab, suite, value) => {
     const open = (rejected: string) => rejectedInputs(`${lab}\n${rejected}`, suite);
     const { message } = await open("rejected: [in, {not: result}]").catch((error) => error);
-    expect(message).toContain(`. If ${named} means invalid, write`);
+    expect(message).toMatch(/rejected marks no case.* means invalid, write/);
     const [remedy] = /rejected: \[in, .*\]/.exec(message);
     expect(await open(remedy.replace("VALUE", value))).toEqual(["1"]);
   },
