@@ -76,6 +76,13 @@ test.each<[string, Files, Record<string, string[]>, string]>([
   ["every file ignored", SAVES, { ignore: ["9.json,10.json"] }, NO_VERDICT],
   ["a mistyped field", SAVES, { only: ["hq"] }, NO_VERDICT],
   ["a layout", { "a/t": "\x01\x02", "b/t": "\x01\x03", "t.ksy": LAYOUT }, {}, "height: 3"],
+  [
+    "a layout and a text",
+    { "a/t": "ab", "b/t": "ac", "t.ksy": LAYOUT },
+    { ignore: ["height"] },
+    "line 1: ac",
+  ],
+  ["a pattern", SAVES, { ignore: ["clock", "1*.json"] }, "match"],
   ["a layout inside", { ...SAVES, "a/t.ksy": LAYOUT, "b/t.ksy": LAYOUT }, {}, "clock: 2"],
   ["an empty folder", { "a/1": "x", "a/2": "x", "b/": "" }, {}, NO_VERDICT],
   ["no names in common", { "a/1": "x", "b/2": "x" }, {}, NO_VERDICT],
@@ -104,7 +111,10 @@ test.each<[string, Files, Record<string, string[]>, string]>([
     if (whole.verdict !== "mismatch") return whole.verdict;
     if (pair === null) return path;
     const bytesOf = (name: string) => ({ name, bytes: readFileSync(join(cwd, name)) });
-    return compare([`a/${pair.paths[0]}`, `b/${pair.paths[1]}`].map(bytesOf), pair.selection);
+    return compare([`a/${pair.paths[0]}`, `b/${pair.paths[1]}`].map(bytesOf), {
+      ...pair.selection,
+      isInFolder: true,
+    });
   };
   expect([
     await onCommandLine(["diff", "a", "b", ...flags], cwd),

@@ -4,7 +4,6 @@ import { finished } from "../../base/work.ts";
 import { EntryError } from "../../build/walk_folder.ts";
 import { checkCustomHash } from "../../custom_labs/check/check_custom.ts";
 import { ignoredBy } from "../../custom_labs/custom_lab.ts";
-import { describeEmptyFolder } from "../../files/compare/folder_dump.ts";
 import { REPORT_OPTIONS } from "../arguments/options.ts";
 import { readDumpOrHash } from "../arguments/recognised_scenario.ts";
 import { type Invocation, UsageError } from "../arguments/usage.ts";
@@ -63,6 +62,5 @@ function readFileOrFolder(path: string): Uint8Array {
   }
   if (dump === null)
     throw new UsageError(`${path} exceeds the limit of ${LIMITS.file_bytes} bytes`);
-  if (dump.length === 0) throw new UsageError(describeEmptyFolder(path));
   return dump;
 }

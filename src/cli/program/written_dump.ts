@@ -51,12 +51,7 @@ function* readFileOrFolder(path: string): Work<Buffer | RunFailure | null> {
     return badOutput(`the program didn't write its dump to ${DUMP_PLACEHOLDER}`);
   }
   const stats = withEntryErrors("", () => statSync(path));
-  if (stats.isDirectory()) {
-    const dump = yield* readFolderDump(path);
-    return dump?.length === 0
-      ? badOutput(`the program wrote an empty folder to ${DUMP_PLACEHOLDER}`)
-      : dump;
-  }
+  if (stats.isDirectory()) return yield* readFolderDump(path);
   if (!stats.isFile()) {
     return badOutput(`${DUMP_PLACEHOLDER} is a pipe, socket or device; expected a file or folder`);
   }

@@ -1,4 +1,5 @@
 import { areEqual } from "../../base/bytes.ts";
+import { isFolderDump } from "../../files/compare/folder_dump.ts";
 import type { CompareSettings, FilesFindings } from "../../files/diff/files_findings.ts";
 import { haveSameValues } from "../../files/diff/layout/read_and_compare.ts";
 import { IGNORE_LEFTOVER_KEY } from "../../files/formats/kaitai/layout/field_type.ts";
@@ -14,7 +15,7 @@ const LISTED_NAMES = 8;
 /** Whether two dumps are equal, apart from fields that may differ. */
 function agree(layout: LayoutFile | null, expected: Uint8Array, actual: Uint8Array): boolean {
   if (areEqual(expected, actual)) return true;
-  return layout !== null && haveSameValues(layout, expected, actual);
+  return layout !== null && !isFolderDump(expected) && haveSameValues(layout, expected, actual);
 }
 
 export interface RunVariation {
@@ -42,11 +43,13 @@ export async function changedBetween(
   const findings = { ...masked, comparison };
   const { folder } = findings;
   if (folder === undefined) return describeVariation(findings);
-  const { path, sides } = folder.wrong;
+  const { path, sides, kinds } = folder.wrong;
+  if (kinds) return { what: `the kind or target of ${visible(path) || "the dump"}`, kind: "json" };
   if (sides.includes(undefined)) return { what: `the presence of ${visible(path)}`, kind: "json" };
   const { what, kind } = describeVariation(findings);
-  // A layout doesn't suit a folder, so advise `ignore`, as for JSON.
-  return { what: `${what} in ${visible(path)}`, kind: kind === "order" ? kind : "json" };
+  // Without a layout, advise `ignore`, as for JSON.
+  const isKept = kind === "order" || findings.layout !== null;
+  return { what: `${what} in ${visible(path)}`, kind: isKept ? kind : "json" };
 }
 
 function describeVariation(findings: FilesFindings): RunVariation {

@@ -22,7 +22,7 @@ export function withRunbookAndDamage(
   const { kind = "", runbookRow = null, culprit: hint = null } = findings.layout?.wrong ?? {};
   const files = {
     ...report.files,
-    ...(damage && { damage: damageDocument(damage, findings) }),
+    ...(damage && { damage: damageDocument(damage, findings.folder ?? findings) }),
     order: orderDocument(findings, { givesAdvice: runbookRow === null }),
     // Show Assay's own hint as a note, so that it isn't mistaken for the lab's runbook row.
     notes:
@@ -35,7 +35,10 @@ export function withRunbookAndDamage(
   return { ...report, first_divergence: { ...first, culprit }, files };
 }
 
-function damageDocument({ id, title, fix }: Damage, { expected, actual }: FilesFindings) {
+function damageDocument(
+  { id, title, fix }: Damage,
+  { expected, actual }: Pick<FilesFindings, "expected" | "actual">,
+) {
   const withoutNuls = expected.bytes.filter((byte) => byte !== 0);
   const lacksOnlyNuls = areEqual(withoutNuls, actual.bytes);
   return { bug: id, title, fix, ...(lacksOnlyNuls && { lacks_only_nuls: true as const }) };

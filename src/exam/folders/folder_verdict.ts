@@ -5,6 +5,7 @@ import { examOfReport } from "../verdict/exam_of.ts";
 import type { FolderPlan } from "./compare_folders.ts";
 import {
   describeExcludedFiles,
+  describeFirstPath,
   describeGuessedPair,
   describePartlyEqual,
   findingOf,
@@ -83,6 +84,7 @@ export async function judgeFolders(plan: FolderPlan, reader: FolderReader): Prom
   if (wrong.length === 0) plan.confirmMatch();
   const alike = describeAlikeNames(...plan.unpaired);
   const notes = [
+    ...describeFirstPath(cases),
     ...plan.notes,
     ...describeExcludedFiles(plan.leftOut),
     ...(alike === null ? [] : [alike]),

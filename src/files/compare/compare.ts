@@ -29,6 +29,7 @@ import {
   OnlyNameChecker,
   parseCompareSettings,
 } from "./field_selection.ts";
+import { fitToLayout, isFieldOfLayout, layoutInFolder } from "./folder_layout.ts";
 import { OptionError } from "./option_error.ts";
 import type { ReplacingLab } from "./served_layout.ts";
 import { withProto } from "./with_proto.ts";
@@ -66,6 +67,8 @@ export interface CompareContext {
    * Drop invalid `ignore` names instead of throwing. The front end shows which names were dropped.
    */
   readonly isLenient?: boolean;
+  /** The files are in two folders, whose other files share the options and the layout. */
+  readonly isInFolder?: boolean | undefined;
 }
 
 /** Compares two files. Differences go in the report; an unusable option throws a Problem. */
@@ -140,7 +143,7 @@ export class Comparer {
     this.layout = layout;
     this.lab = lab;
     this.reader = reader;
-    this.only = new OnlyNameChecker(options.only ?? [], layout !== null);
+    this.only = new OnlyNameChecker(options.only ?? [], (name) => isFieldOfLayout(layout, name));
   }
 
   /** Uses a served lab's layout, if one fits the files and no option says how to parse them. */
@@ -155,6 +158,11 @@ export class Comparer {
     if (servedLayout === null) return this;
     const named = [{ name: servedLayout.path, text: servedLayout.layout.text }];
     return new Comparer({ ...options, layout: named }, context, servedLayout.layout, null, null);
+  }
+
+  /** The layout for a pair with this expected file. */
+  layoutFor(expected: Uint8Array): LayoutFile | null {
+    return this.context.isInFolder ? layoutInFolder(this.layout, expected) : this.layout;
   }
 
   /**
@@ -240,7 +248,8 @@ export class Comparer {
     b: FileToCompare,
     runContext?: RunContext,
   ): Promise<ComparedPair> {
-    const { context, layout } = this;
+    const { context } = this;
+    const layout = this.layoutFor(a.bytes);
     const argumentOf = (file: FileToCompare) => file.argument ?? file.name;
     const names = [a.name, b.name] as const;
     const dumps = [a.bytes, b.bytes] as const;
@@ -251,17 +260,24 @@ export class Comparer {
     const hasFormat =
       !mustDetectFormat ||
       (await haveFormat(dumps, { as: this.format, fileNames: names }, runContext));
-    const ignore = this.options.ignore?.filter(
-      (name) => !context.isLenient || this.canIgnore(name, lab, hasFormat),
+    const inFile = this.optionsFor(layout);
+    const ignore = inFile.ignore?.filter(
+      (name) => !context.isLenient || this.canIgnore(name, lab ?? layout, hasFormat),
     );
-    const options = { ...this.options, ignore };
+    const options = { ...inFile, ignore };
     if (lab === null) {
       const command = diffCommand(
         [a, b].map(argumentOf),
         { ...options, lab: undefined },
         context.assay,
       );
-      const files = { names, dumps, layout, settings: this.settings(options, hasFormat), command };
+      const files = {
+        names,
+        dumps,
+        layout,
+        settings: this.settings(options, layout, hasFormat),
+        command,
+      };
       const byteComparison = await compareInMemory(files, runContext).catch((error) =>
         this.rethrowAsOptionError(error, names),
       );
@@ -308,10 +324,10 @@ export class Comparer {
     return { ...labComparison, lab, apart, ignored: ignore ?? [] };
   }
 
-  /** Whether `name` can be ignored in these files. `lab` is the result of {@link detectLab}. */
-  canIgnore(name: string, lab: Lab | null, hasFormat: boolean): boolean {
+  /** Whether `name` can be ignored in these files. `namedBy` is their lab or layout. */
+  canIgnore(name: string, namedBy: Lab | LayoutFile | null, hasFormat: boolean): boolean {
     try {
-      parseCompareSettings({ ignore: [name], as: this.options.as }, lab ?? this.layout, hasFormat);
+      parseCompareSettings({ ignore: [name], as: this.options.as }, namedBy, hasFormat);
       return true;
     } catch (error) {
       if (error instanceof OptionError) return false;
@@ -327,7 +343,7 @@ export class Comparer {
     const { lab, options, context } = this;
     const isLabDump = lab !== null || findLabByMagic(context.registry, head) !== null;
     if (isLabDump || isDecoding(options.as) || this.only.isSearching) return false;
-    this.checkedSettings ??= this.settings(options, true);
+    this.checkedSettings ??= this.settings(options, context.isInFolder ? null : this.layout, true);
     return true;
   }
 
@@ -339,19 +355,21 @@ export class Comparer {
   async compareLong(a: LongText, b: LongText): Promise<Report> {
     const { compareLong, readBlocks } = await import("./compare_long.ts");
     const command = diffCommand([a.name, b.name], this.options, this.context.assay);
-    const report = await compareLong([a, b], this.settings(this.options, true), command).catch(
-      (error) => this.rethrowAsOptionError(error, [a.name, b.name]),
-    );
+    const report = await compareLong(
+      [a, b],
+      this.settings(this.options, null, true),
+      command,
+    ).catch((error) => this.rethrowAsOptionError(error, [a.name, b.name]));
     await this.only.take(report, readBlocks(a));
     return report;
   }
 
   /**
    * Call before reporting that all pairs match. Throws if a mistyped `only` name may have hidden a
-   * difference.
+   * difference. `others` compared the other files of a folder.
    */
-  confirmMatch(): void {
-    const { mistyped } = this.only;
+  confirmMatch(others: readonly Comparer[] = []): void {
+    const mistyped = this.only.findMistyped(others.map(({ only }) => only));
     if (mistyped === null) return;
     throw new OptionError(
       "only",
@@ -363,16 +381,28 @@ export class Comparer {
   private rethrowAsOptionError(error: unknown, [a, b]: readonly string[]): never {
     if (!(error instanceof NothingCompared)) throw error;
     // Among more than two files, name the pair: another file may have the field.
-    const isNamed = this.context.arePeers && error.absent !== null;
+    const isNamed = (this.context.arePeers || this.context.isInFolder) && error.absent !== null;
     const why = isNamed ? `neither ${a} nor ${b} has ${error.absent}` : error.message;
     throw new OptionError("only", null, `selects nothing: ${why}`);
   }
 
-  private settings(options: CompareOptions, hasFormat: boolean): CompareSettings {
+  /** In a folder, each file takes only the options that suit it. */
+  private optionsFor(layout: LayoutFile | null): CompareOptions {
+    const { options, context } = this;
+    if (!context.isInFolder) return options;
+    return { ...options, ...(layout ? fitToLayout(options, layout) : { layout: undefined }) };
+  }
+
+  private settings(
+    options: CompareOptions,
+    layout: LayoutFile | null,
+    hasFormat: boolean,
+  ): CompareSettings {
     const listed = options.details ? LIMITS.listed_details : this.context.listed;
     const { reader } = this;
     const settings = {
-      ...parseCompareSettings(options, this.layout, hasFormat),
+      ...parseCompareSettings(options, layout, hasFormat),
+      isInFolder: this.context.isInFolder,
       ...(reader && { reader }),
     };
     return listed === undefined ? settings : { ...settings, listed };

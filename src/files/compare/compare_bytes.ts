@@ -25,13 +25,13 @@ export async function compareInMemory(
 ) {
   const damage = await detectDamage(dumps);
   // Compare a corrupted file as raw bytes: parsing it would report meaningless values.
-  const { ignoredPaths, only = [], as } = settings;
+  const { ignoredPaths, only = [], as, isInFolder } = settings;
   const isAsText = FORMATS.some(({ name }) => name === as);
   const isPlain = damage !== null && ignoredPaths.length + only.length === 0 && !isAsText;
   const parts = { ...settings, fileNames: names, ...(isPlain && { as: "bytes" }) };
   const findings = await compareFiles(dumps, layout, parts, runContext);
   const known = layout && { name: layout.main.name, sha256: await textSha256(layout.text) };
-  const files = { expected: names[0], actual: names[1], layout: known };
+  const files = { expected: names[0], actual: names[1], layout: known, isInFolder };
   // Drop the byte pattern if known corruption fits, because that is the better explanation.
   const report = reportOfFiles(
     damage === null ? findings : { ...findings, observation: null },

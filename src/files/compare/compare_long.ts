@@ -180,7 +180,13 @@ class BlockComparer {
    */
   async reportOn(block: Block, notes: readonly string[]): Promise<Report> {
     const [expectedFile, actualFile] = this.files;
-    const names = { expected: expectedFile.name, actual: actualFile.name, layout: null };
+    const { isInFolder } = this.settings;
+    const names = {
+      expected: expectedFile.name,
+      actual: actualFile.name,
+      layout: null,
+      isInFolder,
+    };
     const findings = await this.check(block);
     for (const { path, reason } of findings.ignored) this.ignored.set(path, reason);
     const isAllIgnored = !this.hasComparedValue && this.ignored.size > 0;

@@ -8,6 +8,7 @@ import type { InputFile } from "./protocol.ts";
 export interface ComparerInput extends Omit<FileSet, "files"> {
   /** The ids of the custom labs that replace a built-in lab. */
   readonly replacing?: readonly string[] | undefined;
+  readonly isInFolder?: boolean;
 }
 
 type ContextSettings = Omit<CompareContext, "registry" | "served">;
@@ -31,10 +32,10 @@ export async function contextFor(
 /** Creates a comparer for the user's files, choosing the lab and layout as /v1/diff does. */
 export async function comparerFor(
   files: readonly InputFile[],
-  { replacing, ...options }: ComparerInput,
+  { replacing, isInFolder, ...options }: ComparerInput,
   settings: ContextSettings,
 ): Promise<Comparer> {
-  const context = await contextFor(replacing, settings);
+  const context = await contextFor(replacing, { ...settings, isInFolder });
   return Comparer.forFiles(files, { ...options, layout: options.layouts }, context);
 }
 

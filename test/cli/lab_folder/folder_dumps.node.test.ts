@@ -1,17 +1,15 @@
-import { readFileSync, rmSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { runCli, script, temporaryFolder, write } from "../support.ts";
 import { examine } from "./all_formats.ts";
-import { type Files, writeLab } from "./input_lab.ts";
+import { type Files, writeFolder, writeLab } from "./input_lab.ts";
 
 /** Tests labs whose programs write a folder to `{dump}`. */
 
 /** A script's body that copies these files to the folder in its first argument. */
 function writerOf(files: Files): string {
-  const folder = writeLab("", files);
-  rmSync(join(folder, "lab.yaml"));
-  return `cp -R '${folder}' "$1"`;
+  return `cp -R '${writeFolder(files)}' "$1"`;
 }
 
 async function record(options: string, body: string) {
@@ -44,6 +42,13 @@ test.each<[string, Files]>([
   [`ignore: ['[name="run.log"].content.line[1]']`, { "run.log": "begun\n" }],
   ["only: [result.json]", { "run.log": "", extra: "x" }],
   ["only: [run.log, sum]", result(1203, 7)],
+  [`ignore: ['[name="run.log"].content.0..1']`, { "run.log": "STarted\n" }],
+  [`ignore: ['[name="run.log"].content.line ends']`, { "run.log": "started\r\n" }],
+  [`ignore: ['[name="run.log"].content']`, { "run.log": "\0" }],
+  ['ignore: ["*.pyc"]', { "a.pyc": "", ".venv/lib/b.pyc": "" }],
+  ['ignore: ["sub/*.csv", "tmp*/"]', { "sub/units.csv": "", "tmp1/a/b": "" }],
+  ['only: ["*.csv"]', { "run.log": "", extra: "x" }],
+  ["ignore: [pid]", { ...result(1203, 7), "pid/lock": "" }],
   ["ignore: [line ends]", { "run.log": "started\r\n" }],
 ])("with %s, a folder may have %j", async (options, changed) => {
   const { result } = await examineFiles(options, FILES, { ...FILES, ...changed });
@@ -54,24 +59,38 @@ test.each<[string, Files, string, string]>([
   [
     "",
     { "sub/units.csv": "id,hp\n1,10\n2,21\n" },
-    "byte 14: in sub/units.csv, line[3].hp is 21, expected 20",
+    'byte 14: [name="sub/units.csv"].content.line[3].hp is 21, expected 20',
     '[name="sub/units.csv"].content.line[3].hp',
   ],
   [
     "ignore: [pid]",
     { ...result(1203, 8), "run.log": "" },
-    "in result.json, sum is 8, expected 7",
+    '[name="result.json"].content.sum is 8, expected 7',
     '[name="result.json"].content.sum',
   ],
   [
     `ignore: ['[name="run.log"].content.pid']`,
     result(1203, 7),
-    "in result.json, pid is 1203, expected 98",
+    '[name="result.json"].content.pid is 1203, expected 98',
     '[name="result.json"].content.pid',
   ],
   ["", { "run.log": "\0\x01" }, "in run.log, ", '[name="run.log"].content'],
   ["ignore: [pid]", { empty: "" }, "empty is there, but not expected", '[name="empty"]'],
   ["", { ".DS_Store": "x" }, ".DS_Store is there, but not expected", '[name=".DS_Store"]'],
+  [
+    "ignore: [units.csv]",
+    { "sub/units.csv": "" },
+    "units.csv",
+    '[name="sub/units.csv"].content.line[1]',
+  ],
+  ['ignore: ["sub/*.log"]', { "sub/a/b.log": "" }, "not expected", '[name="sub/a/b.log"]'],
+  [
+    `ignore: ['[name="*.log"]']`,
+    { "run.log": "x\n" },
+    "run.log",
+    '[name="run.log"].content.line[1]',
+  ],
+  [`ignore: ['[name="new"].content']`, { new: "x" }, "not expected", '[name="new"]'],
   ["", { "a\nb": "x" }, "is there, but not expected", '[name="a\\nb"]'],
 ])("with %j, a folder that has %j fails", async (options, changed, finding, field) => {
   const { result, text, lab } = await examineFiles(options, FILES, { ...FILES, ...changed });
@@ -88,17 +107,161 @@ test("files with similar names aren't paired, whatever the options allow in a te
 });
 
 test.each([
-  ["ignore: ['line[2]']", "passed"],
-  ["ignore: [14..14]", "passed"],
-  ["ignore: ['line[1]']", "failed"],
-])("%s refers to the joined text", async (options, outcome) => {
-  const { result } = await examineFiles(options, { a: "1\n" }, { a: "2\n" });
-  expect([result.outcome, result.report?.files.file]).toEqual([outcome, undefined]);
+  ["ignore: ['line[2]']", `write '[name="FILE"].content.line[2]'`],
+  ["only: ['line[2].hp']", `write '[name="FILE"].content.line[2].hp'`],
+  ["ignore: [0xe..0xf]", `write '[name="FILE"].content.0xe..0xf'`],
+  ["ignore: [sub]", `write sub/ for the folder, or '[name="FILE"].content.sub' for a field`],
+  ["only: [sub]", "write sub/ for the folder"],
+  [`ignore: ['[name="run.log"].content.3..1']`, "ends before it begins"],
+  ['only: [run.log, "*.jsno"]', '"only" lists "*.jsno"'],
+])("a folder lab refuses %s", async (options, advice) => {
+  const { lab, program } = await record("", writerOf(FILES));
+  write(lab, "lab.yaml", `assay: 1\n${options}\n`);
+  for (const args of [
+    ["exam", "--program", program],
+    ["verify", writeFolder(FILES)],
+  ]) {
+    const { code, stderr } = await runCli([...args, "--lab", lab]);
+    expect([code, stderr]).toEqual([2, expect.stringContaining(advice)]);
+    expect(stderr).toContain("lab.yaml: ");
+  }
 });
 
-test("a dump that is a file, not a folder, is compared with the joined text", async () => {
-  const { lab } = await record("", writerOf({ a: "1\n" }));
-  expect((await examine(lab, 'echo 1 > "$1"')).text).toContain('"== a, 2 bytes"');
+test("without recordings, a bare word may be a folder, but a line still needs its file", async () => {
+  const examineWith = (options: string) => {
+    const lab = writeLab(options, { "cases.tsv": "{dump}\tone\n" });
+    const [reference, program] = [FILES, { ...FILES, "sub/units.csv": "" }].map((files) =>
+      script(temporaryFolder(), "p.sh", writerOf(files)),
+    );
+    return runCli(["exam", "--lab", lab, "--reference", reference, "--program", program]);
+  };
+  expect((await examineWith("ignore: [sub]")).code).toBe(0);
+  expect((await examineWith("ignore: ['line[1]']")).stderr).toContain("needs a file");
+});
+
+test.each<[string, Files, Files, number]>([
+  ["only: [sum.json, rejects]", { rejects: "7" }, { log: "b" }, 0],
+  ["only: [sum.json, rejects]", { rejects: "7" }, { rejects: "7" }, 1],
+  ["only: [sum.json, bad/]", { "bad/1": "7" }, { log: "b" }, 0],
+  ["ignore: [n]", { n: "7" }, { "sum.json": '{"n":2,"meta":{"at":1}}' }, 1],
+  ["ignore: [n]", {}, { "sum.json": '{"n":2,"meta":{"at":1}}' }, 0],
+  ["only: [meta.at]", {}, { "sum.json": '{"n":2,"meta":{"at":1}}' }, 0],
+  ["only: [meta.at]", {}, { "sum.json": '{"n":1,"meta":{"at":2}}' }, 1],
+])("with %s and %j in another case, %j exits with %i", async (options, other, changed, code) => {
+  const files = { "sum.json": '{"n":1,"meta":{"at":1}}', log: "a" };
+  const folders = [writeFolder(files), writeFolder({ ...files, ...other })];
+  const lab = writeLab(options, {
+    "cases.tsv": `${folders[0]} {dump}\tone\n${folders[1]} {dump}\ttwo\n`,
+  });
+  expect((await runCli(["record", "--lab", lab, "--program", "cp -R"])).code).toBe(0);
+  const actual = writeFolder({ ...files, ...changed });
+  expect((await runCli(["verify", "--lab", lab, "--scenario", "one", actual])).code).toBe(code);
+});
+
+test("a report names the next ten wrong files, but no ignored one", async () => {
+  const files = (text: string) =>
+    Object.fromEntries([..."abcdefghijklmn"].map((name) => [name, text]));
+  const { text } = await examineFiles("ignore: [b]", files("1"), { ...files("2"), c: "1" });
+  expect(text).toContain("also wrong: d, e, f, g, h, i, j, k, l, m and more");
+});
+
+test("neither a lab nor assay diff doubts a name that another file has", async () => {
+  const files = { "a.json": '{"at":1}', "b.json": '{"n":1}', "c.log": "at 10:00:00\nx\n" };
+  for (const changed of [{ "b.json": '{"n":2}' }, { "c.log": "at 10:00:00\ny\n" }]) {
+    const actual = { ...files, ...changed };
+    const { text } = await examineFiles("ignore: [at, timestamps]", files, actual);
+    const diff = await runCli([
+      "diff",
+      writeFolder(files),
+      writeFolder(actual),
+      "--ignore",
+      "at,timestamps",
+    ]);
+    for (const report of [text, diff.stdout]) {
+      expect(report).toContain(`[name="${Object.keys(changed)}"].content.`);
+      expect(report).not.toMatch(/neither|not applied/);
+    }
+  }
+});
+
+test.each([
+  [['[name="a.json"].content.at', "n"], 0, "2 files agree"],
+  [['[name="a.json"].content.at', "n", "m"], 0, "2 files agree"],
+  [["n", "m", "typo"], 2, "isn't in any of the files"],
+  [["a.json", "*.jsno"], 1, "pid is 2"],
+  [["n", "*.jsno"], 2, "matches no file"],
+  [["*.jsno"], 2, "matches no file"],
+])("assay diff --only %j exits with %i", async (names, code, text) => {
+  const [a, b] = [1, 2].map((pid) =>
+    writeFolder({
+      "a.json": `{"at":1,"n":1,"pid":${pid}}`,
+      "b.json": `{"n":1,"m":1,"pid":${pid}}`,
+    }),
+  );
+  const ended = await runCli(["diff", a, b, ...names.flatMap((name) => ["--only", name])]);
+  expect([ended.code, ended.stdout + ended.stderr]).toEqual([code, expect.stringContaining(text)]);
+});
+
+const LAYOUT = `meta: {id: save}
+seq: [{id: time, type: u1, -assay-ignore: the clock}, {id: hp, type: u1}]
+`;
+const SAVED = { "a.txt": "ab", "r.json": '{"pid":1}', save: Uint8Array.of(1, 5), z: "end" };
+
+test.each<[string, Files, string | null]>([
+  ["", { save: Uint8Array.of(2, 5) }, null],
+  ["", { save: Uint8Array.of(2, 6) }, '[name="save"].content.hp'],
+  ["", { "a.txt": "xb" }, '[name="a.txt"].content.line[1]'],
+  ["", { "a.txt": "\0b" }, "a.txt"],
+  [
+    "ignore: [hp, ..pid, a.txt]",
+    { "a.txt": "", "r.json": '{"pid":2}', save: Uint8Array.of(2, 6) },
+    null,
+  ],
+  ["only: [hp, pid]", { save: Uint8Array.of(2, 6) }, '[name="save"].content.hp'],
+])("a layout with %j applies only to the binary file, given %j", async (options, changed, path) => {
+  const lab = writeLab(options, { "cases.tsv": "{dump}\tone\n", "layout.ksy": LAYOUT });
+  const program = script(temporaryFolder(), "p.sh", writerOf(SAVED));
+  expect((await runCli(["record", "--lab", lab, "--program", program])).code).toBe(0);
+  const actual = writeFolder({ ...SAVED, ...changed });
+  for (const args of [["verify"], ["diff", writeFolder(SAVED)]]) {
+    const { code, stdout } = await runCli([...args, actual, "--lab", lab]);
+    expect([code, stdout]).toEqual([path ? 1 : 0, expect.stringContaining(path ?? "MATCH")]);
+  }
+});
+
+test("a recording names the file that its layout doesn't fit", async () => {
+  const lab = writeLab("", { "cases.tsv": "{dump}\tone\n", "layout.ksy": LAYOUT });
+  const program = script(temporaryFolder(), "p.sh", writerOf({ ...SAVED, short: "\0" }));
+  const { stdout, stderr } = await runCli(["record", "--lab", lab, "--program", program]);
+  expect(stdout + stderr).toContain("layout.ksy doesn't fit short: ");
+});
+
+const LINK = 'mkdir "$1"; echo a > "$1/a"; ln -s lib.1.5 "$1/lib"';
+
+test.each([
+  [LINK, LINK, "1 passed"],
+  [
+    LINK,
+    LINK.replace("1.5", "1.6"),
+    "lib is a dangling link to lib.1.6, expected a dangling link to lib.1.5",
+  ],
+  [
+    LINK,
+    LINK.replace("ln -s lib.1.5", "printf lib.1.5 >"),
+    "lib is a file, expected a dangling link to lib.1.5",
+  ],
+  [LINK, 'mkdir "$1"; echo a > "$1/a"', "lib is missing"],
+  [LINK, 'mkdir "$1"', "a is missing"],
+  [LINK, `printf '== a, 2 bytes\\r\\na\\r\\n' > "$1"`, "the dump is a file, expected a folder"],
+  ['echo a > "$1"', LINK, "the dump is a folder, expected a file"],
+  ['mkdir "$1"', 'mkdir -p "$1/empty"', "1 passed"],
+  ['mkdir "$1"', LINK, "a is there, but not expected"],
+  ['mkdir "$1"', ': > "$1"', "wrote an empty dump"],
+  ['mkdir "$1"', "true", "didn't write its dump"],
+])("recorded with `%s`, the exam of `%s` says %j", async (reference, body, text) => {
+  const { lab, code } = await record("tolerance: abs=1\nignore: [line ends]", reference);
+  expect(code).toBe(0);
+  expect((await examine(lab, body)).text).toContain(text);
 });
 
 test("an entry of a known-failing list pins the file", async () => {
@@ -117,7 +280,7 @@ test("--cross applies the options to each file", async () => {
   const cross = (changed: Files) =>
     examine(lab, writerOf({ ...FILES, ...changed }), ["--cross", "--program", program]);
   expect(JSON.parse((await cross(result(1203, 7))).json).cases[0].outcome).toBe("passed");
-  expect((await cross(result(1203, 8))).text).toContain("in result.json, sum is ");
+  expect((await cross(result(1203, 8))).text).toContain('[name="result.json"].content.sum is ');
 });
 
 test("a recording names the file that varies, and may ignore its field", async () => {
@@ -135,11 +298,12 @@ test("a name under only that no file has is refused", async () => {
 });
 
 test.each<[string, Files, string]>([
-  ["ignore: [t]", { "b.log": "got PRIVATE2\n" }, 'in b.log, line[1] is "got ***"'],
-  ["ignore: [a.json]", { "b.log": "got PRIVATE2\n" }, 'in b.log, line[1] is "got ***"'],
+  ["ignore: [t]", { "configuration.txt": "b", "d-PRIVATE2": "" }, "also wrong: "],
+  ["ignore: [t]", { "b.log": "got PRIVATE2\n" }, '"b.log"].content.line[1] is "got ***"'],
+  ["ignore: [a.json]", { "b.log": "got PRIVATE2\n" }, '"b.log"].content.line[1] is "got ***"'],
   ["ignore: [t]", { "a.json": "{'t': 'PRIVATE'}" }, "{'t': ***}"],
   ["ignore: [t]", { "PRIVATE2.log": "" }, "***.log is there, but not expected"],
-  ["ignore: [t]", { "configuration.txt": "b" }, "in configuration.txt, "],
+  ["ignore: [t]", { "configuration.txt": "b" }, '[name="configuration.txt"].content'],
 ])("with %s, the report on %j masks a token from any file", async (options, changed, shown) => {
   const files = (t: string) => ({
     "a.json": JSON.stringify({ t }),

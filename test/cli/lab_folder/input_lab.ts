@@ -6,8 +6,12 @@ export type Files = Readonly<Record<string, string | Uint8Array>>;
 
 /** Writes a lab whose lab.yaml has `config` after the version. Returns its folder. */
 export function writeLab(config: string, files: Files, id = "suite"): string {
-  const folder = join(temporaryFolder(), id);
-  for (const [path, content] of Object.entries({ "lab.yaml": `assay: 1\n${config}\n`, ...files })) {
+  return writeFolder({ "lab.yaml": `assay: 1\n${config}\n`, ...files }, id);
+}
+
+export function writeFolder(files: Files, name = "files"): string {
+  const folder = join(temporaryFolder(), name);
+  for (const [path, content] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     write(folder, path, content);
   }

@@ -25,7 +25,9 @@ test.each([
   ["ln -s d d", "bad-output: {dump}: a loop of links"],
   [`${FOLDER} mkfifo d/pipe`, "== s/a, 1 bytes\nx\n"],
   [`${FOLDER} ln -s s d/link`, "== link/a, 1 bytes\nx\n== s/a, 1 bytes\nx\n"],
-  [`${FOLDER} ln -s gone d/latest`, "bad-output: {dump}/latest: a broken link"],
+  [`${FOLDER} ln -s gone d/latest`, "== latest, link of 4 bytes\ngone\n== s/a, 1 bytes\nx\n"],
+  [`${FOLDER} ln -s loop d/loop`, "bad-output: {dump}/loop: a loop of links"],
+  ["mkdir -p d/s", ""],
   [`${FOLDER} ln -s . d/me`, "bad-output: {dump}/me: a link to a parent folder"],
   [`${FOLDER} ln -s ../.. d/s/up`, "bad-output: {dump}/s/up: a link to a parent folder"],
 ])("the dump after `%s` is read or refused", async (command, result) => {

@@ -12,9 +12,15 @@ test("a folder's dump splits into its files, even if they look like headers", as
   const path = textOf("a", "é", "/", "\n", "== ", ", 999 bytes\n");
   const content = fc.oneof(fc.constant(""), textOf("x", "\n", "\0", "== a, 1 bytes\n"));
   for (const texts of await fc.sample(fc.dictionary(path, content), 200)) {
-    const files = Object.entries(texts).map(([path, text]) => ({ path, bytes: utf8Bytes(text) }));
+    const files = Object.entries(texts).map(([path, text], i) => ({
+      path,
+      bytes: utf8Bytes(text),
+      isLink: i % 3 === 2,
+    }));
     const dump = finished(joinFolder(files, ({ bytes }) => bytes));
-    const expected = new Map(files.map(({ path, bytes }) => [path, bytes]));
+    const expected = new Map(
+      files.map(({ path, bytes, isLink }) => [path, { bytes, target: isLink ? bytes : null }]),
+    );
     expect(finished(splitFolder(dump))).toEqual(expected);
   }
 });

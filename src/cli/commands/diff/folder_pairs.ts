@@ -1,9 +1,10 @@
 /** Decides pairs of files in two folders that need no report: equal files, and dangling links. */
 
-import { closeSync, lstatSync, openSync, readlinkSync, readSync, statSync } from "node:fs";
+import { closeSync, openSync, readSync } from "node:fs";
 import { LIMITS } from "../../../base/limits.ts";
-import { losslessText } from "../../../base/text/lossless_text.ts";
 import type { PlainResult } from "../../../exam/folders/folder_verdict.ts";
+import { describeKind } from "../../../files/compare/folder_dump.ts";
+import { missingTargetOf } from "../../system/folder_dump.ts";
 
 type TwoPaths = readonly [expected: string, actual: string];
 
@@ -49,22 +50,10 @@ function readChunk(descriptor: number, chunk: Buffer): Buffer {
  * link. It never matches a readable file, because its target may be a dump that wasn't written.
  */
 export function compareDanglingLinks(paths: TwoPaths): PlainResult | null {
-  const [expected = null, actual = null] = paths.map(missingTargetOf);
-  if (expected === null && actual === null) return null;
-  const describe = (target: string | null) =>
-    target === null ? "a file" : `a dangling link to ${target}`;
+  const targets = paths.map(missingTargetOf);
+  if (targets.every((target) => target === null)) return null;
+  const [expected, actual] = targets.map(describeKind);
   return expected === actual
-    ? { isMatch: true, finding: `is ${describe(actual)} in both folders` }
-    : { isMatch: false, finding: `is ${describe(actual)}, expected ${describe(expected)}` };
-}
-
-function missingTargetOf(path: string): string | null {
-  try {
-    statSync(path);
-    return null;
-  } catch (error) {
-    const isMissing = ["ENOENT", "ENOTDIR"].includes((error as NodeJS.ErrnoException).code ?? "");
-    const isLink = isMissing && lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink();
-    return isLink ? losslessText(readlinkSync(path, "buffer")) : null;
-  }
+    ? { isMatch: true, finding: `is ${actual} in both folders` }
+    : { isMatch: false, finding: `is ${actual}, expected ${expected}` };
 }

@@ -1,7 +1,6 @@
 import { LIMITS } from "../../../base/limits.ts";
 import { InputText } from "../../../base/text/input_text.ts";
 import { joinList } from "../../../base/text/lists.ts";
-import { describeEmptyFolder } from "../../../files/compare/folder_dump.ts";
 import { DESKTOP_METADATA, pairNames } from "../../../files/diff/paired_names.ts";
 import type { FolderFile, InputFile, InputFolder, InputLayout } from "../../engine/protocol.ts";
 import { readInputFile } from "../../engine/read_file.ts";
@@ -90,7 +89,7 @@ function arrange(
 function contentsOf({ name: parent, files, emptyFolders }: Root): Root[] {
   const dumps = files.filter(({ path }) => !DESKTOP_METADATA.test(path));
   const paths = [...dumps.map(({ path }) => path), ...emptyFolders];
-  if (paths.length === 0) throw new Error(`${describeEmptyFolder(parent)}.`);
+  if (paths.length === 0) throw new Error(`${parent} is an empty folder; expected a dump.`);
   const children = new Set(paths.map((path) => path.replace(/\/.*/s, "")));
   return [...children].sort().map((child) => {
     const name = `${parent}/${child}`;

@@ -55,7 +55,12 @@ export function deriveCompare(inputs: CompareInputs, site: Site, need: Needs): C
     inputs.choices.link === null
       ? need(linkJob(jobKey("link", pairId, settings, whole ?? null), { ...set, whole })).result
       : { text: inputs.choices.link, hasFiles: files.some((file) => file !== null) };
-  const result = comparePair(pairId, set, replacing, need);
+  const result = comparePair(
+    pairId,
+    { ...set, isInFolder: whole?.folders !== undefined },
+    replacing,
+    need,
+  );
   // Wait for the link, so that the address bar always has the result that is on screen.
   return link === null ? chosen : { ...chosen, ...result, link };
 }
@@ -135,7 +140,7 @@ const LARGE_FILE_BYTES = 2 << 20;
 /** Compares two files, or parses a single one. */
 function comparePair(
   pairId: unknown,
-  { files: sides, ...settings }: FileSet,
+  { files: sides, ...settings }: FileSet & { readonly isInFolder?: boolean },
   replacing: readonly string[],
   need: Needs,
 ): CompareOutcome {
