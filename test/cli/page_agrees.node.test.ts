@@ -192,7 +192,7 @@ test.each<[string, string, [Files, string][]]>([
         { "out/a/b": "fir\n", "out/a.b": "elm\n", "out/B": "ash\n" },
         '[name="a/b"].content.line[1]: fir',
       ],
-      [{ "out/": "" }, NO_VERDICT],
+      [{ "out/": "" }, '[name="B"]: absent'],
     ],
   ],
 ])("assay verify and the web UI agree in a lab with %j: %s", async (config, body, outputs) => {

@@ -5,6 +5,7 @@ import { readSpan } from "../../files/compare/field_selection.ts";
 import {
   type FileSelection,
   fileRuleOf,
+  isFilePattern,
   pathInFolder,
 } from "../../files/compare/file_selection.ts";
 import { splitFolder } from "../../files/compare/folder_dump.ts";
@@ -25,7 +26,9 @@ export async function findRecordedPaths(
   options: FileSelection,
 ): Promise<string[] | null> {
   const names = OPTIONS.flatMap((option) =>
-    (options[option] ?? []).map((name) => ({ option, name })),
+    (options[option] ?? [])
+      .filter((name) => !isFilePattern(name))
+      .map((name) => ({ option, name })),
   );
   const key = JSON.stringify(names);
   const known = searches.get(lab.ownCases);

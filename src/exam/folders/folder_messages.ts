@@ -1,6 +1,4 @@
 import { plural } from "../../base/text/plural.ts";
-import { pathInFolder } from "../../files/compare/file_selection.ts";
-import { leadingPathOf } from "../../files/report/folder_dump_report.ts";
 import {
   describeFilesDivergence,
   filesSentence,
@@ -73,13 +71,6 @@ export const GUESS_ADVICE =
 
 export function describeGuessedPair(otherName: string): string {
   return `has no partner of the same name, and pairing it with ${otherName} is a guess`;
-}
-
-/** Gives the first difference's whole path, because a file's report has only the part inside it. */
-export function describeFirstPath(cases: readonly Case[]): string[] {
-  const { name = "", report } = cases.find(({ report }) => report?.first_divergence) ?? {};
-  const path = report && leadingPathOf(report);
-  return path ? [`the first difference's whole path is ${pathInFolder(name, path)}`] : [];
 }
 
 export function describeExcludedFiles(names: readonly string[]): string[] {

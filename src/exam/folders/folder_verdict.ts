@@ -1,11 +1,11 @@
 import { describeAlikeNames } from "../../files/report/disambiguate.ts";
+import { notesOnWholePath } from "../../files/report/folder_dump_report.ts";
 import type { Report } from "../../report/schema.ts";
 import type { Case } from "../exam.ts";
 import { examOfReport } from "../verdict/exam_of.ts";
 import type { FolderPlan } from "./compare_folders.ts";
 import {
   describeExcludedFiles,
-  describeFirstPath,
   describeGuessedPair,
   describePartlyEqual,
   findingOf,
@@ -83,8 +83,9 @@ export async function judgeFolders(plan: FolderPlan, reader: FolderReader): Prom
   }
   if (wrong.length === 0) plan.confirmMatch();
   const alike = describeAlikeNames(...plan.unpaired);
+  const first = cases.find(({ report }) => report?.first_divergence);
   const notes = [
-    ...describeFirstPath(cases),
+    ...(first?.report ? notesOnWholePath(first.name, first.report) : []),
     ...plan.notes,
     ...describeExcludedFiles(plan.leftOut),
     ...(alike === null ? [] : [alike]),

@@ -69,6 +69,8 @@ export interface CompareContext {
   readonly isLenient?: boolean;
   /** The files are in two folders, whose other files share the options and the layout. */
   readonly isInFolder?: boolean | undefined;
+  /** The `ignore` names that also select a file, and so needn't be usable as fields. */
+  readonly fileNames?: readonly string[];
 }
 
 /** Compares two files. Differences go in the report; an unusable option throws a Problem. */
@@ -261,8 +263,9 @@ export class Comparer {
       !mustDetectFormat ||
       (await haveFormat(dumps, { as: this.format, fileNames: names }, runContext));
     const inFile = this.optionsFor(layout);
+    const mayDrop = (name: string) => context.isLenient || context.fileNames?.includes(name);
     const ignore = inFile.ignore?.filter(
-      (name) => !context.isLenient || this.canIgnore(name, lab ?? layout, hasFormat),
+      (name) => !mayDrop(name) || this.canIgnore(name, lab ?? layout, hasFormat),
     );
     const options = { ...inFile, ignore };
     if (lab === null) {

@@ -59,23 +59,23 @@ test.each<[string, Files, string, string]>([
   [
     "",
     { "sub/units.csv": "id,hp\n1,10\n2,21\n" },
-    'byte 14: [name="sub/units.csv"].content.line[3].hp is 21, expected 20',
+    "byte 14: in sub/units.csv, line[3].hp is 21, expected 20",
     '[name="sub/units.csv"].content.line[3].hp',
   ],
   [
     "ignore: [pid]",
     { ...result(1203, 8), "run.log": "" },
-    '[name="result.json"].content.sum is 8, expected 7',
+    "in result.json, sum is 8, expected 7",
     '[name="result.json"].content.sum',
   ],
   [
     `ignore: ['[name="run.log"].content.pid']`,
     result(1203, 7),
-    '[name="result.json"].content.pid is 1203, expected 98',
+    "in result.json, pid is 1203, expected 98",
     '[name="result.json"].content.pid',
   ],
   ["", { "run.log": "\0\x01" }, "in run.log, ", '[name="run.log"].content'],
-  ["ignore: [pid]", { empty: "" }, "empty is there, but not expected", '[name="empty"]'],
+  ["ignore: [pid]", { empty: "" }, "byte 0: empty is there, but not expected", '[name="empty"]'],
   ["", { ".DS_Store": "x" }, ".DS_Store is there, but not expected", '[name=".DS_Store"]'],
   [
     "ignore: [units.csv]",
@@ -202,6 +202,17 @@ test.each([
   expect([ended.code, ended.stdout + ended.stderr]).toEqual([code, expect.stringContaining(text)]);
 });
 
+test.each(["new.log", "new[1"])(
+  "assay diff may ignore a stray %j beside raw bytes",
+  async (name) => {
+    const [a, b] = [{ bin: "\0a" }, { bin: "\0b", [name]: "" }].map((files) =>
+      writeFolder({ "1": "x", ...files }),
+    );
+    expect((await runCli(["diff", a, b, "--ignore", name])).code).toBe(1);
+    expect((await runCli(["diff", a, b, "--ignore", name, "--ignore", "1..1"])).code).toBe(0);
+  },
+);
+
 const LAYOUT = `meta: {id: save}
 seq: [{id: time, type: u1, -assay-ignore: the clock}, {id: hp, type: u1}]
 `;
@@ -280,7 +291,7 @@ test("--cross applies the options to each file", async () => {
   const cross = (changed: Files) =>
     examine(lab, writerOf({ ...FILES, ...changed }), ["--cross", "--program", program]);
   expect(JSON.parse((await cross(result(1203, 7))).json).cases[0].outcome).toBe("passed");
-  expect((await cross(result(1203, 8))).text).toContain('[name="result.json"].content.sum is ');
+  expect((await cross(result(1203, 8))).text).toContain("in result.json, sum is ");
 });
 
 test("a recording names the file that varies, and may ignore its field", async () => {
@@ -298,12 +309,12 @@ test("a name under only that no file has is refused", async () => {
 });
 
 test.each<[string, Files, string]>([
-  ["ignore: [t]", { "configuration.txt": "b", "d-PRIVATE2": "" }, "also wrong: "],
-  ["ignore: [t]", { "b.log": "got PRIVATE2\n" }, '"b.log"].content.line[1] is "got ***"'],
-  ["ignore: [a.json]", { "b.log": "got PRIVATE2\n" }, '"b.log"].content.line[1] is "got ***"'],
+  ["ignore: [t]", { "configuration.txt": "b", "d-PRIVATE2": "" }, "also wrong: ***"],
+  ["ignore: [t]", { "b.log": "got PRIVATE2\n" }, 'in b.log, line[1] is "got ***"'],
+  ["ignore: [a.json]", { "b.log": "got PRIVATE2\n" }, 'in b.log, line[1] is "got ***"'],
   ["ignore: [t]", { "a.json": "{'t': 'PRIVATE'}" }, "{'t': ***}"],
   ["ignore: [t]", { "PRIVATE2.log": "" }, "***.log is there, but not expected"],
-  ["ignore: [t]", { "configuration.txt": "b" }, '[name="configuration.txt"].content'],
+  ["ignore: [t]", { "configuration.txt": "b" }, "in configuration.txt, "],
 ])("with %s, the report on %j masks a token from any file", async (options, changed, shown) => {
   const files = (t: string) => ({
     "a.json": JSON.stringify({ t }),
@@ -315,6 +326,14 @@ test.each<[string, Files, string]>([
     ...changed,
   });
   expect(reports.text).toContain(shown);
+  expect(JSON.stringify(reports)).not.toMatch(/PRIVATE|50524956415445/);
+});
+
+test("a report masks a token in a link's target", async () => {
+  const writer = (token: string) => `mkdir "$1"; echo ${token} >"$1/key"; ln -s ${token} "$1/link"`;
+  const { lab } = await record("ignore: [key]", writer("PRIVATE1"));
+  const reports = await examine(lab, writer("PRIVATE2"));
+  expect(reports.text).toContain("link is a dangling link to ***");
   expect(JSON.stringify(reports)).not.toMatch(/PRIVATE|50524956415445/);
 });
 

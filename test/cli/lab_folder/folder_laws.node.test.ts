@@ -114,10 +114,9 @@ test("ignoring the path from a report removes that difference, and no other", as
     for (const _ of changes) {
       const [lab, diff] = await compareBothWays(expected, actual, { ignore }, true);
       expect([lab.code, diff.code]).toEqual([1, 1]);
-      const path = /^MISMATCH .*?(\[name=.*\]\.content\S+) /.exec(lab.stdout)?.[1];
-      const inDiff = /whole path is (.*)/.exec(diff.stdout)?.[1];
       // The two sort the files differently, so follow each in turn.
-      ignore.push(ignore.length % 2 === 0 ? path : inDiff);
+      const { stdout } = ignore.length % 2 === 0 ? lab : diff;
+      ignore.push(/whole path is (.*)/.exec(stdout)?.[1]);
     }
     const results = await compareBothWays(expected, actual, { ignore }, true);
     expect(results.map(({ code }) => code)).toEqual([0, 0]);

@@ -466,7 +466,9 @@ describe("assay diff of two folders", () => {
       ["13", expect.stringMatching(/ is .*, expected /)],
       ["12", expect.stringMatching(/^is only in .*-a$/)],
     ]);
-    expect(end).toBe("  1 file agrees, 4 don't\n");
+    expect(end).toBe(
+      `  1 file agrees, 4 don't\n  the first difference's whole path is [name="10"].content.units[0].hp\n`,
+    );
   });
 
   test.each([
@@ -595,7 +597,7 @@ describe("assay diff of two folders", () => {
     const files = folders(steps(1), steps(2), "partly");
     const { stdout } = await runCli(["diff", ...files, "--only", "a", "--only", "B"]);
     expect(stdout).toContain("  2 files differ only in ignored parts\n");
-    expect(stdout).toContain("  1 and 1 more: neither file has B\n");
+    expect(stdout).not.toContain("neither file has B");
     const mistyped = await runCli(["diff", ...files, "--only", "a", "--only", "c"]);
     expect(mistyped).toMatchObject({
       code: 2,
