@@ -89,7 +89,11 @@ export async function prepareCustomExam(
     isCustom: true,
     suite,
     cases: lab.cases.map((customCase) => folderCase(lab, customCase)),
-    listAllCases: async () => lab.ownCases.map((customCase) => folderCase(lab, customCase)),
+    listAllCases: async () => [
+      ...lab.ownCases.map((customCase) => folderCase(lab, customCase)),
+      ...(lab.skipped?.names ?? []).map((name) => ({ name: `${lab.id}/${name}` })),
+    ],
+    hiddenCases: isServedLab(folder) ? lab.skipped?.hashes : undefined,
     leftOut: lab.leftOut,
     unusedEntries: lab.unusedEntries,
     commentRows: lab.commentRows,

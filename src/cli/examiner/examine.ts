@@ -45,6 +45,8 @@ export interface ExaminedLab<TCase extends NamedCase> extends AbsentCases {
   readonly large?: TCase | null | undefined;
   /** The cases of all the lab's suites, any of which a known-failing list may name. */
   listAllCases(): Promise<readonly NamedCase[]>;
+  /** Hashes of the names of further cases, which a served lab skips. */
+  readonly hiddenCases?: readonly string[] | undefined;
   createPlanner(selected: readonly TCase[]): Promise<ExamPlanner<TCase>>;
   commandOf(program: string, testCase: TCase): string;
   inputOf?(testCase: TCase): CaseInput | undefined;

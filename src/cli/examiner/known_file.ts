@@ -1,6 +1,9 @@
+import { hash } from "node:crypto";
 import { realpathSync } from "node:fs";
+import { NAME_HASH_DIGITS } from "../../custom_labs/inputs/input_cases.ts";
 import type { NamedCase } from "../../exam/plan/case_names.ts";
 import { findBrokenProgram } from "../../exam/verdict/known_failing/broken_program.ts";
+import { asText } from "../../exam/verdict/known_failing/entry_line.ts";
 import type { KnownEntry } from "../../exam/verdict/known_failing/known_entries.ts";
 import { KnownFailing } from "../../exam/verdict/known_failing/known_failing.ts";
 import type { ResultRow } from "../../exam/verdict/known_failing/ruling.ts";
@@ -19,7 +22,7 @@ const UPDATE = "--update-known-failing";
 
 /** The list is empty without --known-failing. The file needn't exist if it will be updated. */
 export async function readKnownFailing(
-  lab: ListedLab & Pick<ExaminedLab<NamedCase>, "cases" | "large" | "listAllCases">,
+  lab: ListedLab & Pick<ExaminedLab<NamedCase>, "cases" | "large" | "listAllCases" | "hiddenCases">,
   candidates: readonly NamedCase[],
   programs: readonly string[],
   formerNames: readonly string[] = [],
@@ -35,7 +38,21 @@ export async function readKnownFailing(
   );
   for (const { name } of examined) others.delete(name);
   const suite = [...examined, ...others.values()];
-  return new KnownFailing(text, file ?? "", suite, programs, formerNames, lab.isCustom);
+  const hashes = new Set(lab.hiddenCases);
+  const isHidden = (name: string) => hashes.has(hash("sha256", name).slice(0, NAME_HASH_DIGITS));
+  // Hashes can't show whether a wildcard matches.
+  const mayBeHidden = ({ pattern }: KnownEntry) =>
+    (hashes.size > 0 && /[*?]/.test(pattern)) ||
+    [asText(pattern), asText(pattern).replace(`${lab.id}/`, "")].some(isHidden);
+  return new KnownFailing(
+    text,
+    file ?? "",
+    suite,
+    programs,
+    formerNames,
+    lab.isCustom,
+    mayBeHidden,
+  );
 }
 
 function readList(file: string, mayBeMissing: boolean): string {

@@ -42,13 +42,15 @@ export class KnownFailing {
   private readonly lines: readonly KnownLine[];
   private readonly entriesForCase: (name: string) => readonly KnownEntry[];
   private readonly isCustomLab: boolean;
+  private readonly mayBeHidden: (entry: KnownEntry) => boolean;
   private fullNames: ReadonlySet<string> | undefined;
   /** Reads another version of the same list. */
   readonly withText: (text: string) => KnownFailing;
 
   /**
    * Takes the arguments of {@link parseKnownLines}. A custom lab's id depends on its folder, so new
-   * entries omit it.
+   * entries omit it. An entry that `mayBeHidden` may be for a case that `suite` lacks, so it is
+   * never stale.
    */
   constructor(
     text: string,
@@ -57,6 +59,7 @@ export class KnownFailing {
     programs: readonly string[] = [],
     formerNames: readonly string[] = [],
     isCustomLab = false,
+    mayBeHidden = (_: KnownEntry) => false,
   ) {
     this.text = text;
     this.lines = parseKnownLines(text, file, suite, programs, formerNames);
@@ -65,8 +68,9 @@ export class KnownFailing {
     this.suite = suite;
     this.programs = programs;
     this.isCustomLab = isCustomLab;
+    this.mayBeHidden = mayBeHidden;
     this.withText = (other) =>
-      new KnownFailing(other, file, suite, programs, formerNames, isCustomLab);
+      new KnownFailing(other, file, suite, programs, formerNames, isCustomLab, mayBeHidden);
   }
 
   /**
@@ -78,7 +82,8 @@ export class KnownFailing {
     if (this.entries.length === 0) return { stale: [], correction: null };
     const used = new Set([...rows.map(nameOf), ...others].flatMap(this.entriesForCase));
     const stale = this.entries.filter(
-      (entry) => !used.has(entry) && this.programIndexes().some(entry.appliesTo),
+      (entry) =>
+        !used.has(entry) && !this.mayBeHidden(entry) && this.programIndexes().some(entry.appliesTo),
     );
     const isContradicted = (row: ResultRow): boolean =>
       this.rulePrograms(row).some((ruling) => ruling?.contradiction !== undefined);
@@ -285,7 +290,7 @@ export class KnownFailing {
   ): string[] {
     const { prefix, appliesTo, field, comment } = entry;
     const indexes = this.programIndexes().filter(appliesTo);
-    if (indexes.length === 0) return [text];
+    if (indexes.length === 0 || (cases.length === 0 && this.mayBeHidden(entry))) return [text];
     // The entry claims one failure per case, or with a program prefix, one per case and program.
     const claims = (prefix === null ? [indexes] : indexes.map((index) => [index])).flatMap(
       (programs) =>
