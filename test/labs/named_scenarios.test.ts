@@ -43,7 +43,7 @@ test("a listed scenario is found without loading the auto suite", async () => {
 });
 
 test.each([
-  ["R42", /S001 \.\. S200, R001 \.\. R060, large .* logs\); did you mean R042/],
+  ["R42", /S001 \.\. S200, R001 \.\. R060, .*, large .* logs\); did you mean R042/],
   ["zab/R042", /^scenario is "zab\/R042"; expected one of A, /],
   ["g", /\)$/],
 ])("the error for %s says which names there are", async (name, detail) => {

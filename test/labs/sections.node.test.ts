@@ -27,6 +27,7 @@ function textOf(reference: string | null): string {
 const KEY_TERMS: Readonly<Record<string, string>> = {
   // Match only the start, because each lab has its own formula.
   delay: "at = t + 1 + splitmix64(",
+  remainder: ") % 3",
   step: "for each",
   nodes: "node",
   entries: "key",

@@ -1,7 +1,6 @@
 import { Problem } from "../../base/errors.ts";
 import { hasSmallBudget } from "../../base/run_context.ts";
 import { wholeRun } from "../../diagnose/digests/digests_comparator.ts";
-import type { Feed } from "../../diagnose/digests/feed.ts";
 import { verify } from "../../engine/verify.ts";
 import { verifyDigests } from "../../engine/verify_digests.ts";
 import { verifyEvents } from "../../engine/verify_events.ts";
@@ -11,11 +10,10 @@ import { isDigestsFailure } from "../case_facts.ts";
 import { DivergenceFinder } from "../divergence/divergence_finder.ts";
 import { type ProgramProbe, toFirstEvent } from "../divergence/program_probe.ts";
 import { searchedRuns, wrongRunOfCase } from "../divergence/wrong_runs.ts";
-import type { Case, DigestsCheck } from "../exam.ts";
+import type { Case } from "../exam.ts";
 import type { Capabilities } from "../executions/capabilities.ts";
 import { lacks } from "../executions/capabilities.ts";
-import { checkedDigests, type Output, uncheckedOutput } from "../executions/outputs.ts";
-import { locateWrongDigests, recheckFromStep } from "../executions/printed_digests.ts";
+import { locateWrongDigests } from "../executions/printed_digests.ts";
 import { readHash, readOptionalDump } from "../executions/read_outputs.ts";
 import { hasTimedOut, isBinary } from "../executions/unsupported_flags.ts";
 import { textKey } from "./output_note.ts";
@@ -195,22 +193,6 @@ export async function addFirstWrongStep(
     },
   );
   if (digestsCheck && !posted.isPending) result.listing = { ...listing, ...digestsCheck };
-}
-
-/** Decides a case's wrong digests by their lines from step `from` on. */
-export async function recheckPostedDigests(
-  testCase: ScenarioCase,
-  whole: DigestsCheck,
-  from: number,
-  { posted, runContext }: SimulatedContext,
-): Promise<Output> {
-  const { scenario } = testCase;
-  const verify = (feed: Feed) =>
-    verifyDigests(scenario, wholeRun(scenario), feed, { runContext, diagnoses: false });
-  const check = await posted.analyseOnce(requestFor(testCase, "digests"), (digests) =>
-    recheckFromStep(from, whole, digests, verify),
-  );
-  return check ? checkedDigests(check) : uncheckedOutput("the digests are too long to compare");
 }
 
 /**

@@ -1,18 +1,24 @@
 import { latin1Text } from "../../base/text/byte_characters.ts";
 import { writesFile } from "../../custom_labs/cases/case_output.ts";
 import { optionalFlagsOf } from "../../labs/scenario_flags.ts";
-import type { Case, OutputName } from "../exam.ts";
+import type { Case, DigestsCheck, OutputName } from "../exam.ts";
 import { type ExecutionResult, firstComparedStep } from "../executions/case_executions.ts";
 import { OutputCollector, type PlannedExecution } from "../executions/execution_plan.ts";
 import {
   badOutput,
   type CaseOutputs,
+  checkedDigests,
   type Execution,
   failedOutput,
   isCut,
   type Output,
+  uncheckedOutput,
 } from "../executions/outputs.ts";
-import { PrintedDigests, readPrintedDigests } from "../executions/printed_digests.ts";
+import {
+  PrintedDigests,
+  readPrintedDigests,
+  recheckFromStep,
+} from "../executions/printed_digests.ts";
 import {
   digestsByHash,
   readFailedExecution,
@@ -170,11 +176,7 @@ export class ScenarioReader {
       const whole = await this.readDigests(testCase, request, execution);
       const check = whole?.kind === "given" && firstStep > 0 ? whole.check : undefined;
       if (check?.verdict !== "mismatch") return { execution, output: whole };
-      const { recheckPostedDigests } = await import("./posted_divergence.ts");
-      return {
-        execution,
-        output: await recheckPostedDigests(testCase, check, firstStep, this.context),
-      };
+      return { execution, output: await this.recheckDigests(testCase, check, firstStep) };
     }
     const output = await (planned.output === "hash"
       ? this.readHash(testCase, request, execution)
@@ -222,6 +224,19 @@ export class ScenarioReader {
       this.form = output?.kind === "given" && output.sha256 === sha256 ? "exact" : "other";
     else if (this.form === "unknown") this.form = "awaited";
     return output;
+  }
+
+  /** Decides wrong digests by their lines from step `from` on, which takes a simulation. */
+  private async recheckDigests(testCase: ScenarioCase, whole: DigestsCheck, from: number) {
+    const { verifyDigests } = await import("../../engine/verify_digests.ts");
+    const options = { runContext: this.context.runContext, diagnoses: false };
+    const all = { from: 0, until: testCase.scenario.steps, stride: 1 };
+    const check = await this.posted.analyseOnce(requestFor(testCase, "digests"), (digests) =>
+      recheckFromStep(from, whole, digests, (feed) =>
+        verifyDigests(testCase.scenario, all, feed, options),
+      ),
+    );
+    return check ? checkedDigests(check) : uncheckedOutput("the digests are too long to compare");
   }
 }
 
