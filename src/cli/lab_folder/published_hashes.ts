@@ -23,7 +23,8 @@ export function notesOnPublishedHashes(
   const kept = compared.filter(
     ({ name, recording }) => recording.sha256 === manifest?.cases.get(name)?.sha256,
   );
-  if (kept.length === ownCases.length && cases.some(mayChange))
+  const hasNewDigests = recordings.some(({ kind }) => kind === "updated");
+  if (kept.length === ownCases.length && cases.some(mayChange) && !hasNewDigests)
     return [
       "no hash changed, so these cases can't show a change to the rules. To find a port that lacks one, run:",
       `${call.assay} exam ${quotedOption("lab", context.folder)} --suite auto ${quotedOption("program", program.command)} --program ./OTHER_PORT --cross`,

@@ -11,3 +11,9 @@ export function exportedBy(lab: string): string {
 export function recordingProgram(program: string | null | undefined): string | null {
   return !program || program.startsWith(EXPORT_COMMAND) ? null : program;
 }
+
+/** Whether two commands are equal, apart from `./` before a path. */
+export function isSameCommand(a: string, b: string | null | undefined): boolean {
+  const withoutDots = (command: string) => command.replace(/(^|\s)\.\//g, "$1");
+  return b != null && withoutDots(a) === withoutDots(b);
+}

@@ -147,7 +147,7 @@ function choosePlainAnswer(exam: Exam, name: string, programs: Programs = []): A
     ...answer,
     rows,
     lead: { ...strongLead, hasOriginCheck },
-    next: suggestAfterExam(exam, next, shown, failure),
+    next: suggestAfterExam(exam, next, shown, failure, programs),
   };
 }
 

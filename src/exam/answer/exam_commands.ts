@@ -1,6 +1,6 @@
 /** Builds the `assay` commands that repeat one of an exam's cases. */
 
-import { recordingProgram } from "../../custom_labs/golden/manifest_program.ts";
+import { isSameCommand, recordingProgram } from "../../custom_labs/golden/manifest_program.ts";
 import {
   quotedOption,
   type RunSettings,
@@ -57,7 +57,7 @@ export function referenceToBisect(
   const known = reference ?? recordingProgram(recorded_by);
   // The program that recorded the lab can't be its own reference: it would always agree with
   // itself.
-  return known === program || without?.includes("--dump-after") ? null : known;
+  return isSameCommand(program, known) || without?.includes("--dump-after") ? null : known;
 }
 
 /**

@@ -1,3 +1,4 @@
+import { isSameCommand } from "../../custom_labs/golden/manifest_program.ts";
 import { nextBlocks } from "../../report/blocks.ts";
 import { isEncodingOrTransport, isSure } from "../../report/cause.ts";
 import { IF_COURSE, IF_SPECIFICATION } from "../../report/course/course_messages.ts";
@@ -36,6 +37,7 @@ import { advisesLikeExam } from "./case_choices.ts";
 import { BISECTION, EXPLANATION, folderCommand, referenceToBisect } from "./exam_commands.ts";
 import { findDumpCause } from "./exam_findings.ts";
 import type { LeadStep } from "./leads.ts";
+import type { Programs } from "./programs_exam.ts";
 
 /** Suggests a single next step after an exam. `failure` is the case that the answer shows. */
 export function suggestAfterExam(
@@ -43,6 +45,7 @@ export function suggestAfterExam(
   step: LeadStep,
   lead: ReportSummary,
   failure: Case | undefined,
+  programs: Programs,
 ): Block[] {
   const { cases, conclusion, differing_runs, folder, program, totals } = exam;
   if (step === "fix" || !advisesLikeExam(exam)) return [];
@@ -58,7 +61,8 @@ export function suggestAfterExam(
   if (lead.causes[0]?.id === PREVIOUS_RECORDING.id) return [];
   const builtInExam = suggestBuiltInExam(exam);
   if (builtInExam !== null) return nextBlocks(builtInExam);
-  if (folder !== undefined && program !== "") return nextBlocks(suggestBisect(exam, folder));
+  if (folder !== undefined && program !== "")
+    return nextBlocks(suggestBisect(exam, folder, programs));
   if (totals.failed === 0 && conclusion === null) return suggestAfterPass(exam);
   const suggestion = suggestAfterFailure(exam, lead, failure);
   if (suggestion !== null) return suggestion.map((next) => withRuleFirst(next, lead));
@@ -236,10 +240,17 @@ function suggestBuiltInExam(exam: Exam): SuggestedStep | null {
  * Suggests `assay bisect` to find the first wrong step in a custom lab, if a reference program is
  * available.
  */
-function suggestBisect(exam: Exam, folder: NonNullable<Exam["folder"]>): SuggestedStep | null {
+function suggestBisect(
+  exam: Exam,
+  folder: NonNullable<Exam["folder"]>,
+  programs: Programs,
+): SuggestedStep | null {
   const [failed] = listUnexplained(exam);
   const reference = referenceToBisect(exam, folder);
   if (failed === undefined || reference === null || exam.differing_runs) return null;
+  // A reference that fails this exam can't show the correct states.
+  const examined = programs.find((other) => isSameCommand(other.exam.program, reference));
+  if (examined?.exam.totals.failed) return null;
   if (folder.is_stepless || exam.suite === BISECTION) return null;
   const steps = folder.lacks_steps === true ? "N" : null;
   const options = { reference, steps };

@@ -64,6 +64,16 @@ describe("record", () => {
   });
 });
 
+test("record doesn't say that the cases can't show a change that their digests show", async () => {
+  const otherCut = (line: string) => runStore({ has: ["dump", "digests"], cut: [1, 2] }, line);
+  const cwd = await servePrograms({ otherCut });
+  await runCli(["export", "--lab=kv", "mykv"], { cwd });
+  const record = ["record", "--lab=./mykv", "--program=./otherCut", "--update=*"];
+  const { stdout } = await runCli(record, { cwd });
+  expect(stdout).toMatch(/^updated +mykv\/B /m);
+  expect(stdout).not.toContain("can't show");
+});
+
 describe("--suite auto", () => {
   test("borrows the cases that an export of that suite has", async () => {
     const { cwd, assay } = await changeLab();

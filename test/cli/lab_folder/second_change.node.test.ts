@@ -34,6 +34,7 @@ async function recordTwice(config = "") {
 }
 
 const [ONE, TWO, THREE] = ["one", "two", "three"].map(dumping);
+const PARTLY_OLD = `[ "$2" = 1 ] && { ${ONE}; exit; }; ${THREE}`;
 const recorded = (log: string) => [...log.matchAll(/record .*--program (\S+)/g)].map(([, p]) => p);
 
 test.each([
@@ -54,10 +55,34 @@ test.each([
   ["two other programs that agree", { go: THREE, cpp: THREE }, ["./go"]],
   ["another program alone", { go: THREE }, []],
   ["two programs that disagree", { go: THREE, cpp: dumping("four") }, []],
+  ["two programs with one old output by chance", { go: PARTLY_OLD, cpp: PARTLY_OLD }, ["./go"]],
   ["two forgotten ports", { rust: TWO, go: ONE, cpp: ONE }, []],
 ])("whom the log offers to record after a failure of %s", async (_, ports, programs) => {
   const { exam } = await recordTwice();
   expect(recorded(await exam(ports))).toEqual(programs);
+});
+
+test("the manifest's program is recognised without its ./", async () => {
+  const { cwd, lab, install } = await recordTwice();
+  install("rust", THREE);
+  await runCli(["record", "--lab", lab, "--program=sh ./rust", "--update=*"], { cwd });
+  install("rust", ONE);
+  const { stdout } = await runCli(["exam", "--lab", lab, "--program=sh rust"], { cwd });
+  expect(stdout).toContain("recorded this lab but now fails");
+});
+
+test("the log doesn't suggest a bisection against a reference that fails too", async () => {
+  const { exam } = await recordTwice();
+  const withSteps = (version: string) => `[ "$3" = --dump-after ] && echo x && exit; ${version}`;
+  expect(await exam({ go: withSteps(THREE), rust: withSteps(TWO) })).toContain("assay bisect");
+  expect(await exam({ go: withSteps(THREE), rust: THREE })).not.toContain("assay bisect");
+});
+
+test("an outdated --reference doesn't make an updated port look outdated", async () => {
+  const { lab, install, exam } = await recordTwice();
+  install("reference", ONE);
+  const log = await exam({ go: TWO }, ["--lab", lab, "--reference=./reference"]);
+  expect(log).not.toContain("previous recording");
 });
 
 test("a program that gives dumps is preferred, unless the other is the manifest's", async () => {
