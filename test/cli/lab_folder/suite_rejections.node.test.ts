@@ -150,3 +150,16 @@ test("an empty mark is refused if cases need no answer, but not if they are reco
   expect(await open("expected: []", "[result, .]")).toEqual(["0", "1"]);
   expect(await open("", "result")).toEqual(["0", "1"]);
 });
+
+test("a list of two values for one field is refused, and the remedy works", async () => {
+  const open = (rejected: string) =>
+    rejectedInputs(`${JSON_LAB}\n${rejected}`, withResults("yes", "no", "maybe"));
+  const { message } = await open("rejected: [result=no, result=maybe]").catch((error) => error);
+  const [, remedy] = /all its conditions must hold\. Write (.*), with/.exec(message);
+  expect(await open(remedy.replace("VALUE", "yes"))).toEqual(["1", "2"]);
+});
+
+test("a list of two values is accepted if a case has both", async () => {
+  const config = `${JSON_LAB}\nrejected: ['result[]=a', 'result[]=b']`;
+  expect(await rejectedInputs(config, withResults(["a"], ["a", "b"]))).toEqual(["1"]);
+});
