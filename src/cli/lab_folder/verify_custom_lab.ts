@@ -13,7 +13,13 @@ import { UserProgram } from "../program/user_program.ts";
 import { describeEntryError, isFolder, readFileDump } from "../system/files.ts";
 import { readFolderDump } from "../system/folder_dump.ts";
 import { checkCustomDump, customLabCommands } from "./folder_report.ts";
-import { DUMP_OPTIONS, readLabContext, selectedCase, selectedStep } from "./lab_context.ts";
+import {
+  DUMP_OPTIONS,
+  readLabContext,
+  requireComparison,
+  selectedCase,
+  selectedStep,
+} from "./lab_context.ts";
 
 export async function verifyCustomLab(folder: string, call: Invocation): Promise<number> {
   const optionNames = ["after", "sha256", ...DUMP_OPTIONS, ...REPORT_OPTIONS] as const;
@@ -21,6 +27,7 @@ export async function verifyCustomLab(folder: string, call: Invocation): Promise
   const { commandLine, lab, expectedDumps } = context;
   await checkOutputs(call, commandLine);
   const testCase = selectedCase(context);
+  await requireComparison(context);
   const after = selectedStep(commandLine);
   const actual = readDumpOrHash(commandLine, readFileOrFolder);
   // A placeholder for printed commands: the program that wrote the dump is unknown, and is never

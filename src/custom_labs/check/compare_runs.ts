@@ -62,7 +62,7 @@ function describeVariation(findings: FilesFindings): RunVariation {
   const order = orderDocument(findings);
   if (order !== null) return { what: `the order of ${order.of}`, kind: "order" };
   const { text, binary } = findings;
-  const read = binary ?? (text?.format === "json" ? text : null);
+  const read = binary ?? (text?.format === "json" || folder ? text : null);
   const values = read?.diff.differences.map(({ path }) => describePlace(path)) ?? [];
   const fieldsOrKinds = findings.comparison.groups.flatMap(({ kind, count, fields }) =>
     layout === null || count === 1 ? fields.map(({ path }) => path) : [kind],

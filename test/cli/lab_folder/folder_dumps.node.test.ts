@@ -240,6 +240,21 @@ test.each<[string, Files, string | null]>([
   }
 });
 
+test("an annotated folder has the fields of its binary files, and its text", async () => {
+  const lab = writeLab("", { "cases.tsv": "{dump}\tone\n", "layout.ksy": LAYOUT });
+  const program = script(temporaryFolder(), "p.sh", writerOf(SAVED));
+  await runCli(["record", "--lab", lab, "--program", program]);
+  const { stdout } = await runCli(["expected", "--lab", lab, "--format=annotated"]);
+  expect(stdout).toMatch(/^== a\.txt\nab\n.*== save\n.*hp = 5.*== z\nend\n$/s);
+});
+
+test("verify refuses a lab that compares no file", async () => {
+  const { lab } = await record("", writerOf(FILES));
+  write(lab, "lab.yaml", "assay: 1\nonly: ['*.xml']\n");
+  const { code, stderr } = await runCli(["verify", "--lab", lab, writeFolder({ other: "x" })]);
+  expect([code, stderr]).toEqual([2, expect.stringContaining("any program would pass")]);
+});
+
 test("a recording names the file that its layout doesn't fit", async () => {
   const lab = writeLab("", { "cases.tsv": "{dump}\tone\n", "layout.ksy": LAYOUT });
   const program = script(temporaryFolder(), "p.sh", writerOf({ ...SAVED, short: "\0" }));
@@ -300,6 +315,14 @@ test("a recording names the file that varies, and may ignore its field", async (
   const { stdout, stderr } = await record("", body);
   expect(stdout + stderr).toMatch(/pid in r\.json changed between two runs.*ignore/s);
   expect((await record("ignore: [pid]", body)).code).toBe(0);
+});
+
+test("a recording names only the lines that vary and aren't ignored", async () => {
+  const counter = write(temporaryFolder(), "count", "");
+  const lines = `printf 'pid=%s\\nrun %s\\nrows 3\\n' $n $n`;
+  const body = `mkdir "$1"; echo >> ${counter}; n=$(wc -l < ${counter}); ${lines} > "$1/run.log"`;
+  const { stdout, stderr } = await record("ignore: [pid=]", body);
+  expect(stdout + stderr).toMatch(/: line\[2\] in run\.log changed between two runs/);
 });
 
 test("a name under only that no file has is refused", async () => {
