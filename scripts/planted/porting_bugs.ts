@@ -27,6 +27,20 @@ function withLinkKey(key: string): PortingBug["edits"] {
 
 const ZAB: readonly Row[] = [
   [
+    "epochs are compared as strings",
+    "zab/messages.go",
+    {
+      '"slices"': '"fmt"; "slices"',
+      "return a.CurrentEpoch > b.CurrentEpoch":
+        "return fmt.Sprint(a.CurrentEpoch) > fmt.Sprint(b.CurrentEpoch)",
+    },
+  ],
+  [
+    "a Heartbeat subtracts unsigned counters",
+    "zab/node.go",
+    { "if m.LastZxid > n.lastZxid() {": "if m.LastZxid.Counter()-n.lastZxid().Counter() > 0 {" },
+  ],
+  [
     "a Vote for node 0 is taken for none",
     "zab/node.go",
     {

@@ -30,6 +30,7 @@ const RECOVERY_RUNS = 60;
 const PARTITION_RUNS = 50;
 const FAILOVER_RUNS = 100;
 const BURST_RUNS = 25;
+const ROTATION_RUNS = 5;
 /** Larger runs would slow down programs, and the search for a cause. */
 const MAX_WORK = 6_000;
 const MAX_DUMP_BYTES = 48 * 1024;
@@ -88,6 +89,7 @@ function drawLongRuns(
     failovers: linesOf("F", [
       ...drawAll(FAILOVER_RUNS, (_, draws) => lab.scenario(failovers.draw(draws))),
       ...drawAll(BURST_RUNS, long.bursts),
+      ...drawAll(ROTATION_RUNS, long.rotation),
     ]),
   };
 }

@@ -7,6 +7,7 @@ import type { Lab, Scenario } from "../../../src/labs/lab.ts";
 export type Link = readonly [src: number, dst: number];
 
 const FAILOVERS_WITH_BURSTS = 4;
+const ISOLATIONS = 30;
 
 export function listLinks(nodes: number): Link[] {
   const ids = Array.from({ length: nodes }, (_, id) => id);
@@ -47,4 +48,21 @@ export function drawBursts(lab: Lab, draws: Draws): Scenario {
   return lab.scenario(
     withoutFaults(draws.u64(), nodes, rounds, proposals).set("outage", outages.join()),
   );
+}
+
+/**
+ * Isolates one of three nodes after another, each for long enough to replace a leader. Epochs then
+ * reach two digits, which they don't with `--failovers`.
+ */
+export function drawRotation(lab: Lab, draws: Draws): Scenario {
+  const outages: number[] = [];
+  let [rounds, node] = [0, 0];
+  for (let i = 0; i < ISOLATIONS; i++) {
+    const from = rounds;
+    rounds += draws.between(300, 500);
+    node = (node + draws.between(1, 2)) % 3;
+    outages.push(...directedLinks(3, 1 << node, "both").flatMap((link) => [from, rounds, ...link]));
+  }
+  const given = withoutFaults(draws.u64(), 3, rounds, draws.between(10, 60));
+  return lab.scenario(given.set("outage", outages.join()));
 }

@@ -8,7 +8,7 @@ import type { Lab, Scenario } from "../../../src/labs/lab.ts";
 import { endedAfter } from "../basic/scenarios.ts";
 import { type Transition, transitionsOf } from "../basic/transitions.ts";
 import { drawClusterEdges } from "./cluster_edges.ts";
-import { drawBursts, drawPartition } from "./cluster_long_runs.ts";
+import { drawBursts, drawPartition, drawRotation } from "./cluster_long_runs.ts";
 import type { RunDrawer } from "./run_drawer.ts";
 
 /** Long enough for a first election and two more. */
@@ -40,7 +40,7 @@ export const CLUSTER_RUNS: RunDrawer = {
     return endedSoonAfterChange(lab.scenario(given), draws, draws.pick([from, until, until]));
   },
 
-  long: { partition: drawPartition, bursts: drawBursts },
+  long: { partition: drawPartition, bursts: drawBursts, rotation: drawRotation },
   edges: drawClusterEdges,
 };
 

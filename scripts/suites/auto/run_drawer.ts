@@ -14,8 +14,9 @@ export interface RunDrawer {
   /** Full-length runs, if the lab has a network. */
   readonly long?: {
     partition(lab: Lab, draws: Draws): Scenario;
-    /** Complements `lab.failovers`. */
+    /** These two complement `lab.failovers`. */
     bursts(lab: Lab, draws: Draws): Scenario;
+    rotation(lab: Lab, draws: Draws): Scenario;
   };
   /** The runs with parameters at the edges of their ranges. */
   edges(lab: Lab, draws: Draws): Scenario[];
