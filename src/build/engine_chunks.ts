@@ -8,7 +8,7 @@ import { REGISTRY } from "../labs/registry.ts";
  * oracle's startup short, would make dozens of levels.
  *
  * Whatever the thread may load without passing an `import()` in src/web goes into one file, except
- * that each lab, and each lab's mutations, has its own. So to load a job on demand, import its
+ * that each lab, its mutations and its `auto` suite have their own. So to load a job on demand, import its
  * module with `import()` in src/web.
  */
 
@@ -17,6 +17,8 @@ const idOf = (path: string) => join(import.meta.dirname, "..", path).replaceAll(
 
 const WEB = idOf("web/");
 const THREAD = idOf("web/engine/thread.ts");
+
+const AUTO_SUITE = /\/auto\.(ts|json)$/;
 
 const LAB_CHUNKS = REGISTRY.flatMap(({ id }) => [
   { name: id, folder: idOf(`labs/${id}/`) },
@@ -39,7 +41,7 @@ export function engineChunks(): Rolldown.CodeSplittingGroup[] {
   let reached: ReadonlySet<string> | undefined;
   const chunkOf = (id: string, graph: Rolldown.ChunkingContext) => {
     reached ??= reachableModules(graph);
-    if (!reached.has(id)) return null;
+    if (!reached.has(id) || AUTO_SUITE.test(id)) return null;
     return LAB_CHUNKS.find(({ folder }) => id.startsWith(folder))?.name ?? "engine";
   };
   return [

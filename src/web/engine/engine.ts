@@ -88,7 +88,8 @@ function lazyHandler<G, R>(load: () => Promise<(input: G, onProgress: ProgressCa
 
 /** The engine's jobs, by name. Modules that a dump's verdict doesn't need are loaded on demand. */
 export const HANDLERS = {
-  lab: async ({ lab }: { readonly lab: string }) => labSummary(await loadLabById(lab)),
+  lab: async ({ lab, hasUnlisted }: { readonly lab: string; readonly hasUnlisted?: boolean }) =>
+    labSummary(await loadLabById(lab), hasUnlisted),
 
   hash_of_run: lazyHandler(async () => (await import("./run_hash.ts")).hashOfRun),
 

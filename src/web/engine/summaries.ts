@@ -13,7 +13,8 @@ import { labIdsOf } from "../../labs/registry.ts";
 import { suiteSha256 } from "../../labs/version.ts";
 
 /** Extracts what the web UI needs from a lab. Omits functions, which can't cross threads. */
-export async function labSummary(lab: Lab) {
+export async function labSummary(lab: Lab, hasUnlisted = true) {
+  const unlisted = hasUnlisted ? await loadUnlistedScenarios(lab) : [];
   const { name, program, step_name, scope } = lab;
   return {
     ...labIdsOf(lab),
@@ -34,7 +35,7 @@ export async function labSummary(lab: Lab) {
       scenariosOf(lab, suite, suiteScenarios),
     ),
     /** Scenarios that links and pasted commands may name, but that no menu lists. */
-    unlisted: (await loadUnlistedScenarios(lab)).map((scenario) => ({
+    unlisted: unlisted.map((scenario) => ({
       id: scenario.id,
       parameters: scenario.parameters,
       command: instantiateScenario(lab, scenario).command,

@@ -23,7 +23,11 @@ export function parseRun(
     });
     return result ?? { error, isPending };
   }
-  const { result: lab, error, isPending } = need(labJob(labOfDraft(draft, site)));
+  const {
+    result: lab,
+    error,
+    isPending,
+  } = need(labJob({ ...draft.selected, lab: labOfDraft(draft, site) }, draft.flags));
   return lab === null ? { error, isPending } : parseDraft(draft, lab);
 }
 
