@@ -644,7 +644,7 @@ describe("known failures", () => {
     [
       "such a pattern also covers other suites",
       "zab/B*\nzab/*\n",
-      "zab/B*\nzab/B\nzab/D\nzab/K??\nzab/B??\nzab/T??\nzab/P001\nzab/S???\nzab/R???\nzab/X???\nzab/large\n",
+      "zab/B*\nzab/B\nzab/D\nzab/K??\nzab/B??\nzab/T??\nzab/P001\nzab/S???\nzab/R???\nzab/L???\nzab/F???\nzab/E???\nzab/X???\nzab/large\n",
       "4 unexpectedly passed",
     ],
   ])("need a corrected list if %s", async (_, list, corrected, total) => {

@@ -71,7 +71,7 @@ describe.each(Object.keys(ROUTES))("by %s", (route) => {
     options,
     async () => {
       const log = await logOf(route, "settled nodes don't answer");
-      expect(log).toMatch(/^\d+ of 246 cases failed: (\w+, ){5}\w+ and \d+ more\nprogress {2}/);
+      expect(log).toMatch(/^\d+ of 301 cases failed: (\w+, ){5}\w+ and \d+ more\nprogress {2}/);
       expect(log).toMatch(/\n\d+ passed, \d+ failed, 0 in trouble\n$/);
       expect(labelsOf(log)).toEqual(["progress", "cause", "effect", "fix", "FAILED", "MISMATCH"]);
     },

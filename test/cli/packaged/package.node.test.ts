@@ -23,7 +23,7 @@ import { type CommandResult, ROOT, run, temporaryFolder, write } from "../suppor
 /** Tests the tarball as a user installs it, without this repository. */
 
 /** Catches files that were packed by accident. Raise it if the product grows. */
-const MAX_TARBALL_BYTES = 6_500_000;
+const MAX_TARBALL_BYTES = 6_800_000;
 
 const packageJson = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
 let tarball = "";
