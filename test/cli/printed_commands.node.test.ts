@@ -150,13 +150,14 @@ describe("a suggested next step is accepted, and doesn't repeat an earlier comma
     ]);
   });
 
-  test.each(["exam", "bisect"])(
-    "%s doesn't treat an exported lab as having a reference program",
-    async (name) => {
-      const args = [`--lab=${await exportedLab()}`, "--scenario=D", `--program=${shell(WRONG)}`];
-      expect(await follow([name, ...args])).toEqual([`${name} 1`]);
-    },
-  );
+  test.each([
+    // The second exam is that of the built-in lab.
+    ["exam", ["exam 1", "exam 1"]],
+    ["bisect", ["bisect 1"]],
+  ])("%s doesn't treat an exported lab as having a reference program", async (name, steps) => {
+    const args = [`--lab=${await exportedLab()}`, "--scenario=D", `--program=${shell(WRONG)}`];
+    expect(await follow([name, ...args], 2)).toEqual(steps);
+  });
 
   test("a program that changed after recording isn't compared with itself", async () => {
     const folder = temporaryFolder();
