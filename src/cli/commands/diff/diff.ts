@@ -1,4 +1,3 @@
-import { existsSync } from "node:fs";
 import { Comparer, type NamedFile } from "../../../files/compare/compare.ts";
 import { COMPARE_OPTIONS } from "../../../files/diff/compare_options.ts";
 import { REGISTRY } from "../../../labs/registry.ts";
@@ -49,11 +48,10 @@ export async function run(call: Invocation): Promise<number> {
       await readPastedArguments(words, options.as),
     );
   }
-  if (isFolder(a) && isFolder(b)) {
+  if (isFolder(a) || isFolder(b)) {
     const { diffFolders } = await import("./diff_folders.ts");
     return diffFolders(a, b, commandLine, reportOn, options, context);
   }
-  checkKinds(a, b);
   const pasted = await readPastedArguments([a, b], options.as);
   const report = await reportOn(a, b, comparer, pasted);
   comparer.confirmMatch();
@@ -61,17 +59,6 @@ export async function run(call: Invocation): Promise<number> {
   const files = [report.files?.actual ?? b];
   const compared = [pasted[0]?.name ?? a, pasted[1]?.name ?? b];
   return writeReport(commandLine, report, { name: `${report.lab}/diff`, command, files, compared });
-}
-
-/** Throws a UsageError if exactly one of the two paths is a folder. */
-function checkKinds(a: string, b: string): void {
-  const [folder, other] = isFolder(a) ? [a, b] : [b, a];
-  if (!isFolder(folder)) return;
-  const issue =
-    other === "-" || existsSync(other)
-      ? `isn't a folder, but ${folder} is`
-      : "no such file or folder";
-  throw new UsageError(`${other}: ${issue}; expected two files or two folders`);
 }
 
 /**
@@ -91,7 +78,7 @@ async function reportOn(
   comparer: Comparer,
   pasted: readonly (NamedFile | null)[] = [],
 ): Promise<Report> {
-  if (comparer.takesLongTexts && pasted.length === 0 && (isLong(a) || isLong(b))) {
+  if (comparer.takesLongTexts && !pasted.some(Boolean) && (isLong(a) || isLong(b))) {
     const { longText } = await import("../../system/long_files.ts");
     return comparer.compareLong(longText(a), longText(b));
   }

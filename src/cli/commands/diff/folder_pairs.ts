@@ -4,7 +4,6 @@ import { closeSync, openSync, readSync } from "node:fs";
 import { LIMITS } from "../../../base/limits.ts";
 import type { PlainResult } from "../../../exam/folders/folder_verdict.ts";
 import { describeKind } from "../../../files/compare/folder_dump.ts";
-import { missingTargetOf } from "../../system/folder_dump.ts";
 
 type TwoPaths = readonly [expected: string, actual: string];
 
@@ -46,11 +45,10 @@ function readChunk(descriptor: number, chunk: Buffer): Buffer {
 }
 
 /**
- * Compares links whose targets don't exist by their target paths; null if neither path is such a
+ * Compares links whose targets don't exist by their target paths; null if neither file is such a
  * link. It never matches a readable file, because its target may be a dump that wasn't written.
  */
-export function compareDanglingLinks(paths: TwoPaths): PlainResult | null {
-  const targets = paths.map(missingTargetOf);
+export function compareDanglingLinks(targets: readonly (Uint8Array | null)[]): PlainResult | null {
   if (targets.every((target) => target === null)) return null;
   const [expected, actual] = targets.map(describeKind);
   return expected === actual
