@@ -1,5 +1,6 @@
 import { quotedOption } from "../../report/text_parts/local_commands.ts";
 import { visibleCommand } from "../../report/text_parts/visible.ts";
+import { mayHideWrongValue } from "../../report/unmasked.ts";
 import type { Answer } from "../answer/answer.ts";
 
 /**
@@ -15,7 +16,10 @@ export function groupSameReports(
     const { exam, next } = answer;
     // A next step's command may name other programs too, so compare only its prose.
     const steps = next.flatMap(({ lineParts }) => lineParts.map(([prose]) => prose));
-    return [...render({ ...answer, name: "", next: [], sharedChanges: [] }), ...steps]
+    const hashes = exam.cases.flatMap(({ report }) =>
+      report && mayHideWrongValue(report) ? report.actual.sha256 : [],
+    );
+    return [...render({ ...answer, name: "", next: [], sharedChanges: [] }), ...steps, ...hashes]
       .join("\n")
       .replaceAll(quotedOption("program", exam.program), "")
       .replaceAll(visibleCommand(exam.program), "");

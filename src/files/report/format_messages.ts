@@ -2,6 +2,7 @@ import type { Content } from "../../base/pasted/contents.ts";
 import { plural } from "../../base/text/plural.ts";
 import { quoted } from "../../base/text/quoted.ts";
 import type { Report } from "../../report/schema.ts";
+import { HIDDEN_VALUES, MASKED_WORDS } from "../../report/unmasked.ts";
 import type { Diff, Difference } from "../../trees/difference.ts";
 import { type FormatDiff, type FormatNote, withHint } from "../diff/format_diff.ts";
 import type { BrokenJson } from "../formats/json/json_parse_error.ts";
@@ -166,9 +167,9 @@ export function describeNote(note: FormatNote): string {
     case "too-deep":
       return "compared as text: the JSON is nested too deeply to compare its values";
     case "masked-words":
-      return "*** also masks words that may be a copy of a value that isn't compared; assay diff shows the files as they are";
+      return MASKED_WORDS;
     case "hidden-values":
-      return "some values are hidden, because they may contain a field that isn't compared";
+      return HIDDEN_VALUES;
     case "given-up":
       return "too many differences to find every insertion and deletion; the rest was compared by position";
   }
