@@ -132,7 +132,7 @@ export interface ExaminedCase<TCase> extends RuledCase {
 
 /** Converts a run to a report's case. By default, it is decided without the other cases. */
 export function caseOfRun(name: string, run: CaseRun, verdict = decideCase(run.outputs)): Case {
-  const note = joinedNotes(verdict.note, run.note ?? null);
+  const note = joinedNotes(verdict.note, run.note ?? run.shown?.note ?? null);
   const { report, dump_fault } = verdict;
   const hasUnusedDump =
     report && lacksExpectedDump(report) && givenOutput(run.outputs, "dump") && !dump_fault;

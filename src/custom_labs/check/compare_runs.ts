@@ -40,7 +40,12 @@ export async function changedBetween(
   if (comparison.verdict === "match") return null;
   // A path may hold a secret. The byte comparison only supplies the numbers of lines.
   const masked = await maskFindings(compared, { ...settings, arePeers: true }, false);
-  const findings = { ...masked, comparison };
+  const { what, kind } = describeDumpVariation({ ...masked, comparison });
+  const isMasked = masked.doubts?.some(({ why }) => why === "masked-words") && what.includes("***");
+  return { what: isMasked ? `${what} (*** masks a possible secret)` : what, kind };
+}
+
+function describeDumpVariation(findings: FilesFindings): RunVariation {
   const { folder } = findings;
   if (folder === undefined) return describeVariation(findings);
   const { path, sides, kinds } = folder.wrong;

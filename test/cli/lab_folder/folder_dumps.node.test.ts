@@ -1,5 +1,6 @@
-import { readFileSync } from "node:fs";
+import { readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
+import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { runCli, script, temporaryFolder, write } from "../support.ts";
 import { examine } from "./all_formats.ts";
@@ -332,7 +333,7 @@ test("a name under only that no file has is refused", async () => {
 });
 
 test.each<[string, Files, string]>([
-  ["ignore: [t]", { "configuration.txt": "b", "d-PRIVATE2": "" }, "also wrong: ***"],
+  ["ignore: [t]", { "configuration.txt": "b", "d.PRIVATE2": "" }, "also wrong: d.***"],
   ["ignore: [t]", { "b.log": "got PRIVATE2\n" }, 'in b.log, line[1] is "got ***"'],
   ["ignore: [a.json]", { "b.log": "got PRIVATE2\n" }, 'in b.log, line[1] is "got ***"'],
   ["ignore: [t]", { "a.json": "{'t': 'PRIVATE'}" }, "{'t': ***}"],
@@ -350,6 +351,38 @@ test.each<[string, Files, string]>([
   });
   expect(reports.text).toContain(shown);
   expect(JSON.stringify(reports)).not.toMatch(/PRIVATE|50524956415445/);
+});
+
+test.each<[string, Files, Files]>([
+  ["an extra file", {}, { "abcd1234.js": "" }],
+  ["a file after a binary one", { "a.bin": "\0a" }, { "a.bin": "\0b", "abcd1234.js": "" }],
+  ["a line", { "a.bin": "\0", "b.log": "ok\n" }, { "a.bin": "\0", "b.log": "abcd1234\n" }],
+])("a report explains a masked word in %s, and assay diff shows it", async (_, before, after) => {
+  const actual = { key: "PRIVATE2\n", z: "1", ...after };
+  const expected = { key: "PRIVATE1\n", z: "1", ...before };
+  const { lab, text, json } = await examineFiles("ignore: [key]", expected, actual);
+  expect(text + json).not.toContain("abcd1234");
+  expect(text).toContain("assay diff shows the files as they are");
+  const paths = [join(lab, "golden/one.bin"), writeFolder(actual)];
+  for (const pair of [paths, paths.toReversed()]) {
+    const { code, stdout } = await runCli(["diff", ...pair]);
+    expect([code, stdout]).toEqual([1, expect.stringContaining("abcd1234")]);
+  }
+});
+
+test("assay diff matches a folder with its recording, dangling links included", async () => {
+  const folder = writeFolder(FILES);
+  symlinkSync("nowhere", join(folder, "link"));
+  const { lab } = await record("", `cp -RP '${folder}' "$1"`);
+  expect((await runCli(["diff", join(lab, "golden/one.bin"), folder])).code).toBe(0);
+});
+
+test("a folder's compressed file shows its lines unless a name applies to it", async () => {
+  const files = (n: number) => ({ "a.gz": gzipSync(`sum ${n} pid=${n}\n`), "run.log": "" });
+  const shown = await examineFiles("ignore: [run.log]", files(1), files(2));
+  expect(shown.text).toContain('line[1] is "sum 2 pid=2"');
+  const hidden = await examineFiles("ignore: [pid=]", files(1), files(2));
+  expect(hidden.text).toContain("line[1] is (hidden)");
 });
 
 test("a report masks a token in a link's target", async () => {

@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { gzipSync } from "node:zlib";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { runCli, script, temporaryFolder, write } from "../support.ts";
@@ -24,6 +25,30 @@ function labOf(options: string, extension: string, pairs: readonly Pair[]) {
 
 const examinePair = (options: string, extension: string, ...pair: Pair) =>
   examine(...labOf(options, extension, [pair]));
+
+/** Records the first output of each pair in a lab of flags, and examines the second. */
+async function examineFlags(options: string, pairs: readonly Pair[]) {
+  const outputs = pairs.flatMap((pair, i) => pair.map((bytes, side) => [`${i}.${side}`, bytes]));
+  const table = pairs.map((_, i) => `${i}\tcase-${i}\n`).join("");
+  const files = { "cases.tsv": table, ...Object.fromEntries(outputs) };
+  const lab = writeLab(`output: stdout\n${options}`, files);
+  const reference = script(temporaryFolder(), "right.sh", `cat '${lab}'/"$1".0`);
+  const { code, stderr } = await runCli(["record", "--lab", lab, "--program", reference]);
+  expect(code, stderr).toBe(0);
+  return examine(lab, `cat '${lab}'/"$1".1`);
+}
+
+/** A counted list of sessions with an ignored token. Each field is a type and a name. */
+function sessionLayout(fields: readonly string[]): string {
+  const seq = fields.map((field) => {
+    const [type, id] = field.split(" ");
+    return { id, type, ...(id === "token" && { "-assay-ignore": "random" }) };
+  });
+  return `meta: {id: s, encoding: UTF-8}
+seq: [{id: n, type: u1}, {id: sessions, type: session, repeat: expr, repeat-expr: n}]
+types: {session: {seq: ${JSON.stringify(seq)}}}
+`;
+}
 
 describe("a planted token", () => {
   const record = (token: string, n: number) => ({ user: "ann", token, quota: n, tags: ["a"] });
@@ -51,19 +76,24 @@ describe("a planted token", () => {
       const lines = text.split(/(?<=\n)/);
       return edit(lines, n % lines.length).join("");
     };
-  const DAMAGES: ((text: string, n: number, token: string) => string | Uint8Array)[] = [
+  type Damage = (text: string, n: number, token: string) => string | Uint8Array;
+  const COPYING_DAMAGES: Damage[] = [
+    (text, _, token) => text.replace("ann", `Bearer ${token}`),
+    (text, _, token) => text.replace("quota", token),
+  ];
+  const DAMAGES: Damage[] = [
+    ...COPYING_DAMAGES,
+    (text) => text.replaceAll("token", "Token"),
+    (text) => text.replace("token", "session"),
     (text) => text.replace("ann", "bob"),
     (text, n) => text.slice(0, n % text.length),
     (text, _, token) => `${text}debug: got ${token}\n`,
     (text, _, token) => `${token}\n${text}`,
-    (text, _, token) => text.replace("ann", `Bearer ${token}`),
     (text) => text + text,
     (text) => `[${text}]`,
     (text) => `{"data": ${text}}`,
     (text) => JSON.stringify(text),
     (text) => text.replaceAll('"', "'").replaceAll(",", ";"),
-    (text) => text.replaceAll("token", "Token"),
-    (text) => text.replace("token", "session"),
     (text) => text.replace(/,\s*"quota"|,(?=\d)| (?=quota)/, " x "),
     (text) => text.replaceAll("\n", "\r\n").replace("ann", "bob"),
     (text) => `\ufeff${text}`,
@@ -77,7 +107,6 @@ describe("a planted token", () => {
     editLines((lines) => lines.toReversed()),
     editLines((lines) => lines.toSpliced(-2, 2, ...lines.slice(-2).toReversed())),
     (_, __, token) => `error: refused ${token}\n`,
-    (text, _, token) => text.replace("quota", token),
   ];
   const token = fc.stringMatching(/^[Q-Z]{5}[1-9][Q-Z]{5}[1-9][Q-Z]{4}$/);
   const tokens = fc.uniqueArray(token, { minLength: 8, maxLength: 8 });
@@ -120,6 +149,58 @@ describe("a planted token", () => {
     const lab = writeLab(config, { "cases.tsv": table, ...Object.fromEntries(outputs) });
     const other = script(temporaryFolder(), "other.sh", `cat '${lab}'/"$1".1`);
     expectNoLeak(await examine(lab, `cat '${lab}'/"$1".0`, ["--cross", "--program", other]));
+  });
+
+  test.each(Object.keys(FORMATS))(
+    "in damaged, compressed %s is in no report",
+    async (extension) => {
+      const pairs = (await drawPairs(extension))
+        .map(([expected, actual]): Pair => [gzipSync(expected), gzipSync(actual)])
+        // A token that is copied into a compared field can be found only in text.
+        .filter((_, i) => !COPYING_DAMAGES.includes(DAMAGES[i % DAMAGES.length]));
+      const [plain] = await drawPairs(extension);
+      const stored = gzipSync(plain[0], { level: 0 });
+      pairs.push([stored, plain[1]], [stored, stored.subarray(0, -9)], [stored, ""]);
+      expectNoLeak(await examineFlags(FORMATS[extension][0], pairs));
+    },
+  );
+
+  test.each([
+    ["u1 user", "strz token", "u1 hits"],
+    ["strz token", "u1 user", "u1 hits"],
+    ["u1 user", "u1 hits", "strz token"],
+  ])("in a damaged layout of %s, %s and %s is in no report", async (...fields) => {
+    const print = (tokens: string[], count = tokens.length) => {
+      const rows = tokens.map((token, n) =>
+        fields.map((field) => (field === "strz token" ? `${token}\0` : String.fromCharCode(n + 1))),
+      );
+      return String.fromCharCode(count) + rows.flat().join("");
+    };
+    const damages: ((tokens: string[], n: number) => string)[] = [
+      (tokens) => print([...tokens, tokens[0]]),
+      (tokens, n) => print(tokens.toSpliced(n % 4, 1)),
+      (tokens) => print(tokens, 3),
+      (tokens) => print(tokens, 5),
+      (tokens) => print([...tokens, tokens[0]], 4),
+      (tokens) => print(tokens.slice(1), 4),
+      (tokens, n) => print(tokens).slice(0, n % 70),
+      (tokens, n) => print(tokens).slice(0, n % 70) + print(tokens).slice((n % 70) + 1),
+      (tokens) => print(tokens).replaceAll("\0", ""),
+      (tokens) => print(tokens).replace("\x02", "\x09"),
+      (tokens) => print(tokens) + tokens[0],
+      (tokens) => tokens[0] + print(tokens),
+    ];
+    const samples = await fc.sample(fc.tuple(tokens, fc.nat(9999)), 5 * damages.length);
+    const pairs = samples.map(([all, n], i): Pair => {
+      // In some cases, the layout leaves the end of both outputs unread.
+      const [expected, actual] = i % 5 === 0 ? [all[0], all[4]] : ["", ""];
+      const damage =
+        i % 10 === 0 ? (tokens: string[]) => print(tokens) : damages[i % damages.length];
+      return [print(all.slice(0, 4)) + expected, damage(all.slice(4), n) + actual];
+    });
+    const [lab, program] = labOf("", "bin", pairs);
+    write(lab, "layout.ksy", sessionLayout(fields));
+    expectNoLeak(await examine(lab, program));
   });
 });
 
@@ -252,8 +333,8 @@ test.each<[string, string, string, string, string, string[]]>([
     "the expected digest beside a token, and why the wrong one is masked",
     "ignore: [t]",
     "json",
-    '{"t":"PRIVATE1","a":"5d41402abc4b"}',
-    '{"t":"PRIVATE2","a":"7d793037a076"}',
+    '{"t":"PRIVATE00001","a":"5d41402abc4b"}',
+    '{"t":"PRIVATE00002","a":"7d793037a076"}',
     ['a is "***", expected "5d41402abc4b"', EXPLANATION],
   ],
   [
@@ -261,7 +342,7 @@ test.each<[string, string, string, string, string, string[]]>([
     "ignore: [t]",
     "json",
     '{"t":"PRIVATE1","a":""}',
-    '{"t":"PRIVATE2","a":"user_not_found 2026-03-01T10 abc1234 elevenchars twelveletter"}',
+    '{"t":"PRIVATE00002","a":"user_not_found 2026-03-01T10 abc1234 elevenchars twelveletter"}',
     ['a is "user_not_found 2026-03-01T10 abc1234 elevenchars ***"'],
   ],
   [
@@ -312,6 +393,77 @@ test.each(["2026-03-01", "01/Mar/2026", "20260301T100000Z", "10:00:00.123", "177
   },
 );
 
+test.each<[string, string[], string, boolean]>([
+  ["of another length", ["1.234567ms"], "LogicalExpression\n", false],
+  ["of the same length", ["abcd12345"], "wxyz67890\n", true],
+  ["one character longer", ["abcd12345"], "wxyz678901\n", false],
+  [
+    "as long as a word of a later value",
+    ["abcd1234 ....", "abcd123456789"],
+    "wxyz678901234\n",
+    true,
+  ],
+  ["of 19 characters beside one of 20", ["a1".repeat(10)], `${"b2".repeat(9)}b\n`, false],
+  ["of 20 characters beside one of 40", ["a1".repeat(20)], `${"b2".repeat(10)}\n`, true],
+  ["with a percent sign", ["a1".repeat(20)], "wxyz6789%2Bwxyz6789%2F\n", true],
+  ["that the output ends within", ["abcd12345"], "wxyz6789", true],
+  ["at the end, if no ignored value has a long word", ["12"], "wxyz6789", false],
+])("an unexpected word %s, beside %j: %j is masked: %s", async (_, values, output, isMasked) => {
+  const expected = JSON.stringify({ t: values, n: 1 });
+  const { text } = await examinePair('ignore: ["t[]"]', "json", expected, output);
+  expect(text.includes(output.trim())).toBe(!isMasked);
+  expect(text.includes(EXPLANATION)).toBe(isMasked);
+});
+
+test.each([
+  ["different masked values", "7d793037a076", "9e107d9d372b", false],
+  ["equal visible values", "wrong", "wrong", true],
+])("two programs with %s: %s and %s share a report: %s", async (_, a, b, isShared) => {
+  const print = (t: number, sum: string) => `{"t":"PRIVATE0000${t}","sum":"${sum}"}`;
+  const [lab] = labOf("ignore: [t]", "json", [[print(1, "5d41402abc4b"), ""]]);
+  const programs = [print(2, a), print(3, b)].flatMap((output, i) => [
+    "--program",
+    script(temporaryFolder(), `port${i}.sh`, `echo '${output}' | tr -d '\\n'`),
+  ]);
+  const { stdout: text } = await runCli(["exam", "--lab", lab, ...programs]);
+  expect(text.match(/^MISMATCH/gm)).toHaveLength(isShared ? 1 : 2);
+  expect(text.includes("give the same wrong")).toBe(isShared);
+});
+
+test("a lab of flags shows a compressed file's wrong field, and the hex rows of plain bytes", async () => {
+  const gzipped = (n: number) => gzipSync(`{"t":"PRIVATE${n}","n":${n}}`, { level: 0 });
+  const { json, text } = await examineFlags("ignore: [t]", [
+    [gzipped(1), gzipped(2)],
+    [Uint8Array.of(0, 1, 2), Uint8Array.of(0, 1, 3)],
+  ]);
+  expect(text).toContain("n is 2, expected 1");
+  const rows = JSON.parse(json).cases.map(({ report }) => report.first_divergence.context.length);
+  expect(rows).toEqual([0, 1]);
+});
+
+test.each([
+  ["\x01\x01PRIVATE\0\x09", "sessions[0].hits is 9, expected 5"],
+  ["\x02\x01PRIVATE\0\x05\x02PRIVATE\0\x06", "sessions[1] is there, but not expected"],
+  ["\0\x01PRIVATE\0\x05", "n is 0, expected 1"],
+  ["\x01\x01PRIV", "sessions[0].token"],
+  ["\x01\x01PRIVATE\0", "sessions[0].hits: the dump ends here"],
+])("with a layout, the report on %j says that %s", async (actual, finding) => {
+  const [lab, program] = labOf("", "bin", [["\x01\x01PRIVATE\0\x05", actual]]);
+  write(lab, "layout.ksy", sessionLayout(["u1 user", "strz token", "u1 hits"]));
+  const reports = await examine(lab, program);
+  expect(reports.text).toContain(finding);
+  expect(JSON.stringify(reports)).not.toMatch(/PRIV|50524956/);
+});
+
+test("a wrongly accepted input's output says why a word is masked", async () => {
+  const files = { "a.in": "a", "a.json": '{"t":1,"n":1}', "b.bad": "b" };
+  const lab = writeLab('input: "*.in"\nexpected: "*.json"\nrejected: "*.bad"\nignore: [t]', files);
+  const body = `grep -q a && echo '{"t":1,"n":1}' || echo '{"t":"PRIVATE1","n":"abcd1234"}'`;
+  const { text } = await examine(lab, body);
+  expect(text).toContain('{"t":***,"n":"***"}');
+  expect(text).toContain("*** also masks");
+});
+
 test("a secret from the far end of a long log is masked", async () => {
   const log = (last: string, first = "") =>
     `start ${first}\n${"tick t=1\n".repeat(80_000)}end t=${last}\n`;
@@ -323,6 +475,7 @@ test("a nondeterministic program's token isn't named as a field that changed", a
   const [lab] = labOf("ignore: [t]", "json", [['{"t":"PRIVATE0","m":{}}', ""]]);
   const reports = await examine(lab, `printf '{"t":"PRIVATE%04d","m":{"PRIVATE%04d":1}}' $$ $$`);
   expect(reports.text).toContain("nondeterministic");
+  expect(reports.text).toContain("(*** masks a possible secret)");
   expect(JSON.stringify(reports)).not.toContain("PRIVATE");
 });
 

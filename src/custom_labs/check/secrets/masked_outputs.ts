@@ -17,7 +17,7 @@ export async function maskOutputs(
   { layout }: CustomLab,
   outputs: Outputs,
   settings: CompareSettings,
-): Promise<Outputs> {
+): Promise<readonly [...Outputs, hasSuspect?: boolean]> {
   const [expected, actual] = outputs;
   if (!settings.mayHoldSecret || (expected ?? actual) === null) return outputs;
   const files = [expected ?? new Uint8Array(), actual ?? (expected as Uint8Array)] as const;
@@ -30,6 +30,10 @@ export async function maskOutputs(
     await markText(contents[1], settings, undefined, inActual),
   ] as const;
   const quotes = texts.map((text) => cutQuote(text));
-  const masked = finished(maskQuotes(quotes, [[texts[0]], [texts[1]]], settings)).texts;
-  return [expected && (masked[0] ?? null), actual && (masked[1] ?? null)];
+  const masked = finished(maskQuotes(quotes, [[texts[0]], [texts[1]]], settings));
+  return [
+    expected && (masked.texts[0] ?? null),
+    actual && (masked.texts[1] ?? null),
+    masked.hasSuspect,
+  ];
 }

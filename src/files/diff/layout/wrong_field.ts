@@ -33,6 +33,8 @@ export interface WrongField {
   readonly culprit: string | null;
   /** The layout's `-assay-culprit` for the field, even where `culprit` replaces or omits it. */
   readonly runbookRow: string | null;
+  /** Whether the values may be those of an ignored field: it is cut off, or the bytes are unread. */
+  readonly mayBeIgnored?: boolean;
 }
 
 const SHOWN_BYTES = 16;
@@ -95,7 +97,8 @@ export function describeWrongField(
   };
   const isPair = expectedSide.leaf !== null && actualSide.leaf !== null;
   const culprit = (isPair ? leftoverHint(leaf, expected, actual) : null) ?? leaf.culprit;
-  const about = { kind: leaf.kind, doc: leaf.doc, culprit, runbookRow: leaf.culprit };
+  const mayBeIgnored = leaf.index === 0 || !isComparedLeaf(fields.kind(at));
+  const about = { kind: leaf.kind, doc: leaf.doc, culprit, runbookRow: leaf.culprit, mayBeIgnored };
   const [run] = areBlocks(leaf, expected, actual) ? differingRuns(expected, actual) : [];
   if (run !== undefined) return describeWrongBlock(place, run, [expected, actual], about);
   const first = { ...place, expected, actual };
@@ -119,7 +122,7 @@ function describeWrongBlock(
   place: Omit<Divergence, "leaf" | "expected" | "actual"> & { readonly leaf: Leaf },
   run: DifferingRun,
   blocks: readonly [Uint8Array, Uint8Array],
-  about: Pick<WrongField, "kind" | "doc" | "culprit" | "runbookRow">,
+  about: Omit<WrongField, "type" | "expected" | "actual">,
 ): FieldDivergence {
   const { leaf, path, field_offset } = place;
   const [expected, actual] = blocks.map((block) => block.subarray(run.from, run.until)) as [
