@@ -97,7 +97,10 @@ test("programs agree only if they have the same wrong bytes", () => {
 test("programs agree even if an ignored clock differs", () => {
   const at = (clock: string, value: string) => {
     const first = mismatch.first_divergence as NonNullable<Report["first_divergence"]>;
-    const files = { ignored: [{ field: "saved_at", reason: "the clock" }] } as Report["files"];
+    const files = {
+      ignored: [{ field: "saved_at", reason: "the clock" }],
+      notes: [],
+    } as Report["files"];
     const report = {
       ...mismatch,
       files,
