@@ -355,11 +355,12 @@ test("a served lab shows its failing cases as a local one does", async () => {
 });
 
 test("the job masks an ignored field, and a token in its command", async () => {
-  const PROGRAM = `KEY=SECRET ${script(folder, "secret.sh", `echo '{"n": 7, "token": "SECRET"}'`)}`;
+  const PROGRAM = `KEY=SECRET ${script(folder, "secret.sh", `echo '{"n": 7, "token": "SECRET"}'`)} --token SECRET12`;
   const { stdout } = await job({ LAB: "secret", PROGRAM });
   expect(stdout).toContain("n is 7, expected 1");
   expect(stdout).toContain('  output    {"n": 7, "token": ***}');
   expect(stdout).toContain(`KEY="\${KEY:?}" `);
+  expect(stdout).toContain(`--token "\${FLAG_TOKEN:?}"`);
   expect(stdout).toContain("gave the same output");
   expect(stdout).not.toContain("SECRET");
 });

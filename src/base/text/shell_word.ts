@@ -18,28 +18,32 @@ export function fileWord(name: string): string {
  * only where the placeholder stands outside them.
  */
 export function fillPlaceholder(command: string, placeholder: string, text: string): string {
+  const quotes = quotesOf(command);
   return command.replaceAll(placeholder, (_, at: number) => {
-    const opener = findOpener(command.slice(0, at));
-    if (opener === "'") return quotedWord(text).slice(1, -1);
-    return opener === '"' ? text.replace(/["$`\\]/g, "\\$&") : shellWord(text);
+    if (quotes[at] === "'") return quotedWord(text).slice(1, -1);
+    return quotes[at] === '"' ? text.replace(/["$`\\]/g, "\\$&") : shellWord(text);
   });
 }
 
 const CLOSERS: Readonly<Record<string, string>> = { "'": "'", '"': '"', "`": "`", "(": ")" };
 
 /**
- * Finds the innermost quote or parenthesis that is still open at the end of `start`. Quoting starts
- * afresh inside a command substitution, even one in double quotes.
+ * Lists the quote that is open at each offset of a command: `'`, `"` or an empty string. Quoting
+ * starts afresh inside a command substitution, even one in double quotes.
  */
-function findOpener(start: string): string | undefined {
+export function quotesOf(command: string): string[] {
   const open: string[] = [];
-  for (let at = 0; at < start.length; at++) {
-    const [character, opener] = [start.charAt(at), open.at(-1)];
-    if (character === CLOSERS[opener ?? ""]) open.pop();
-    else if (opener === "'") continue;
+  const quotes: string[] = [];
+  for (let at = 0; at <= command.length; at++) {
+    const [character, opener = ""] = [command.charAt(at), open.at(-1)];
+    const quote = opener === "'" || opener === '"' ? opener : "";
+    while (quotes.length <= at) quotes.push(quote);
+    if (character === (opener === "#" ? "\n" : CLOSERS[opener])) open.pop();
+    else if (opener === "'" || opener === "#") continue;
     else if (character === "\\") at++;
-    else if (opener === '"' && start.startsWith("$(", at)) open.push(start.charAt(++at));
+    else if (opener === '"' && command.startsWith("$(", at)) open.push(command.charAt(++at));
     else if (opener === '"' ? character === "`" : character in CLOSERS) open.push(character);
+    else if (!quote && character === "#" && /\s/.test(command[at - 1] ?? " ")) open.push("#");
   }
-  return open.at(-1);
+  return quotes;
 }

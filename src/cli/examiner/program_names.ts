@@ -1,5 +1,5 @@
+import { hasSecretVariable } from "../../base/text/masked_commands.ts";
 import { plural } from "../../base/text/plural.ts";
-import { isSecretAssignment } from "../../base/text/secret_assignments.ts";
 import { type CommandLine, parseJobs, requireText } from "../arguments/options.ts";
 import { UsageError } from "../arguments/usage.ts";
 import { quoteProgram, requireCommand, streamCommandOf } from "../program/program_command.ts";
@@ -122,7 +122,7 @@ function partsOf(command: string): string[] {
   // `python3` in `python3 sim.py` doesn't name the program.
   const isInterpreter = /^\w+$/.test(first) && others.length > 0;
   return (isInterpreter ? others : [first, ...others])
-    .filter((word) => !isSecretAssignment(word))
+    .filter((word) => !hasSecretVariable(word))
     .flatMap((word) => word.split("/"))
     .map((part) => part.replace(FORBIDDEN_CHARACTERS, "-").replace(/^-+|-+$/g, ""))
     .filter((part) => !/^\.*$/.test(part));

@@ -1,6 +1,6 @@
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
-import { withoutSecretAssignments } from "../../base/text/secret_assignments.ts";
+import { maskCommand } from "../../base/text/masked_commands.ts";
 import type { CaseInput } from "../../custom_labs/cases/read_cases.ts";
 import { ENGINE_VERSION } from "../../labs/version.ts";
 import { findNamedFiles, type NamedFiles } from "../../report/text_parts/printed_files.ts";
@@ -97,7 +97,7 @@ export class PostedSuite {
     this.isPart = results.isPart === true;
     this.isPending = this.isPart;
     this.isJob = results.program !== null;
-    this.program = withoutSecretAssignments(results.program ?? "PROGRAM");
+    this.program = maskCommand(results.program ?? "PROGRAM");
     this.namedFiles = findNamedFiles([this.program]);
     this.maxComparisons = hasSmallParts ? LIMITS.small_suite_part : LIMITS.suite_part;
   }

@@ -20,6 +20,8 @@ test.each([
   '"`printf %s "{p}"`"',
   `"$(printf '')"{p}`,
   `"$(printf '' ')')"'{p}'`,
+  `"$( # It's a comment.\nprintf %s {p})"`,
+  `"$(: a#'\n')"{p}`,
 ])("the shell reads a path with a space literally in %s", (word) => {
   const command = fillPlaceholder(`printf '[%s]' ${word}`, "{p}", "/my tmp/it's");
   expect(execFileSync("sh", ["-c", command], { encoding: "utf8" })).toBe("[/my tmp/it's]");

@@ -1,38 +1,15 @@
 import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { expect, test } from "vitest";
-import { withoutSecretAssignments } from "../../../src/base/text/secret_assignments.ts";
+import { namesOfCommands } from "../../../src/cli/examiner/program_names.ts";
+import { extractCommandSecrets } from "../../../src/cli/program/command_secrets.ts";
 import { examine } from "../lab_folder/all_formats.ts";
 import { writeLab } from "../lab_folder/input_lab.ts";
-import { script, temporaryFolder } from "../support.ts";
+import { runCli, script, temporaryFolder, write } from "../support.ts";
 
 /** Formats the assignment that a report shows instead of the secret in `name`. */
 const asked = (name: string, variable = name) => `${name}="\${${variable}:?}"`;
-
-test.each([
-  ["API_TOKEN=a ./x", `${asked("API_TOKEN")} ./x`],
-  [
-    `LC_ALL=C KEY='a b' DB_PASSWORD="c\\" d"e ./x`,
-    `LC_ALL=C ${asked("KEY")} ${asked("DB_PASSWORD")} ./x`,
-  ],
-  ["env my_secret='$a' ./x", `env ${asked("my_secret")} ./x`],
-  ["cd x&&KEY=a ./x", `cd x&&${asked("KEY")} ./x`],
-  ["(export KEY=a); ./x", `(export ${asked("KEY")}); ./x`],
-  ["make run KEY=a", `make run ${asked("KEY")}`],
-  ["sh -c 'KEY=a' x 'y'", `sh -c '${asked("KEY")}' x 'y'`],
-  [`run -e "KEY=a" it\\'s KEY='b c'`, `run -e "${asked("KEY")}" it\\'s ${asked("KEY")}`],
-])("%s is shown as %s", (typed, shown) => {
-  expect(withoutSecretAssignments(typed)).toBe(shown);
-  expect(withoutSecretAssignments(shown)).toBe(shown);
-});
-
-test.each([
-  "KEY=$K ./x",
-  'KEY="$(cat a b)" ./x',
-  "KEY= ./x",
-  "KEYS=a ./x",
-  "./x --key=a a/KEY=b",
-  "./x key={input} KEY=a/{dump}",
-])("%s stays as it is", (typed) => expect(withoutSecretAssignments(typed)).toBe(typed));
 
 test("a pasted rerun command asks for the value that it lacks", async () => {
   const lab = writeLab("input: a.in\nexpected: a.out", { "a.in": "", "a.out": "right" });
@@ -65,4 +42,43 @@ test("each program gets its own token, and no report has one", async () => {
   ]);
   expect(new Set(exams.map(({ name }) => name)).size).toBe(4);
   expect(JSON.stringify(reports)).not.toContain("PRIVATE");
+});
+
+test("a program gets the secrets in its flags, URLs and quotes, and no report has one", async () => {
+  const lab = writeLab("input: a.in\nexpected: a.out", { "a.in": "", "a.out": "right" });
+  const body = '[ "$API_KEY $*" = "PRIVATE1 --token PRIVATE2 db://u:PRIVATE3@h" ] && printf wrong';
+  const adapter = script(temporaryFolder(), "adapter", body);
+  const program = `sh -c 'API_KEY=PRIVATE1 ${adapter} --token PRIVATE2 db://u:PRIVATE3@h'`;
+  const reports = await examine(lab, "printf right", ["--program", program]);
+  expect(JSON.stringify(reports)).not.toContain("PRIVATE");
+  const { exam } = JSON.parse(reports.json).programs[1];
+  expect(exam.cases[0].output).toBe("wrong");
+  const env = {
+    ...process.env,
+    API_KEY: "PRIVATE1",
+    FLAG_TOKEN: "PRIVATE2",
+    URL_PASSWORD: "PRIVATE3",
+  };
+  expect(spawnSync("sh", ["-c", exam.program], { env, encoding: "utf8" }).stdout).toBe("wrong");
+});
+
+test.each([
+  ["./x --token PRIVATE1", "./x --token PRIVATE2", ["program-1", "program-2"]],
+  ["./x db://u:PRIVATE1@h fast", "./x db://u:PRIVATE2@h slow", ["fast", "slow"]],
+  ["sh -c 'KEY=PRIVATE1 ./go'", "sh -c 'KEY=PRIVATE2 ./rust'", ["go", "rust"]],
+  ['KEY="$A" ./go', 'KEY="$B" ./rust', ["go", "rust"]],
+  ["./x key=1", "./x key=2", ["key-1", "key-2"]],
+])("%s and %s are named %j", (first, second, names) => {
+  const [, a, , b] = extractCommandSecrets(["--program", first, "--program", second]);
+  expect(namesOfCommands([a, b])).toEqual(names);
+});
+
+test("a report doesn't overwrite a file whose name is masked", async () => {
+  const lab = writeLab("input: a.in\nexpected: a.out", { "a.in": "", "a.out": "right" });
+  const cwd = temporaryFolder();
+  write(cwd, "client.json", "{}");
+  const args = ["--lab", lab, "--program=true --client-secret client.json", "--output=client.json"];
+  const { stderr } = await runCli(["exam", ...args], { cwd });
+  expect(stderr).toContain("named in --program");
+  expect(readFileSync(join(cwd, "client.json"), "utf8")).toBe("{}");
 });

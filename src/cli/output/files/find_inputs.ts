@@ -5,6 +5,7 @@ import { COMPARE_OPTIONS } from "../../../files/diff/compare_options.ts";
 import { suiteById } from "../../../labs/parts/suite.ts";
 import { REGISTRY } from "../../../labs/registry.ts";
 import { endOfOptions, findLabFolders, optionValues } from "../../lab_folder/lab_option.ts";
+import { withCommandSecrets } from "../../program/command_secrets.ts";
 import { isFolder } from "../../system/files.ts";
 import { fileIdentity } from "./file_identity.ts";
 import { findPathsIn, findProgramPaths } from "./program_files.ts";
@@ -35,7 +36,8 @@ export async function findInputs(
   for (const name of FILE_OPTIONS) add(`the --${name} file`, optionValues(args, name));
   add("the --suite file", withoutNames(await findSuiteFiles(args)));
   for (const name of ["program", "reference"]) {
-    add(`named in --${name}`, withoutNames(optionValues(args, name).flatMap(findProgramPaths)));
+    const commands = optionValues(args, name).map(withCommandSecrets);
+    add(`named in --${name}`, withoutNames(commands.flatMap(findProgramPaths)));
   }
   const programFlags = args.slice(endOfOptions(args) + 1);
   add("named in the flags after --", withoutNames(programFlags.flatMap(findPathsIn)));
