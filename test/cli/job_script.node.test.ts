@@ -406,7 +406,8 @@ test.each(["TERM", "KILL"])(
     const isKnown = "until grep -q . $TMPDIR/*/running; do sleep 0.1; done";
     const PROGRAM = `echo $$ >pid; ${isKnown}; kill -${signal} $JOB_PID; sleep 600; true`;
     const { cwd, stderr } = await follow(RUN, { PROGRAM, TMPDIR });
-    expect(stderr).toContain(`interrupted during run 1 of 1: ${PROGRAM} one`);
+    expect(stderr).toContain("interrupted during run 1 of 1: PROGRAM one");
+    expect(stderr).not.toContain(PROGRAM);
     await expectEnded(await waitForPid(join(cwd, "pid")));
     expect(readdirSync(TMPDIR)).toEqual([]);
   },

@@ -394,10 +394,12 @@ test.each([
   ["prints without end", "yes", "600", "wrote too much"],
 ])("a program that %s is stopped, and its command is reported", async (_, body, TIMEOUT, why) => {
   const PROGRAM = script(folder, "endless.sh", body);
-  expect(await job({ LAB: "hashed", PROGRAM, TIMEOUT })).toEqual({
+  const result = await job({ LAB: "hashed", PROGRAM, TIMEOUT });
+  expect(result.stdout).toContain(`rerun     ${PROGRAM} 1\n`);
+  expect(result).toEqual({
     code: 1,
     stdout: expect.stringContaining(why),
-    stderr: expect.stringContaining(`${PROGRAM} 1\n`),
+    stderr: expect.stringContaining("in run 1 of 1: PROGRAM 1\n"),
   });
 });
 
