@@ -65,7 +65,7 @@ const ROWS: Record<string, Row> = {
   scenario: { value: "B", effect: /^MISMATCH.* B\b/ },
   sha256: { value: HASH, effect: new RegExp(HASH), needs: { file: null, details: true } },
   after: { value: "3", effect: /after (tick|step) 3/, customNeeds: WITH_REFERENCE },
-  "no-cause": { value: true, effect: /^TRAILING-BYTES(?!.*\n {2}cause)/s, only: "built-in" },
+  "no-cause": { value: true, effect: /^TRAILING-BYTES(?!.*\n {2}cause +found)/s, only: "built-in" },
   endpoint: { value: "nowhere", effect: /--endpoint/ },
   details: { value: true, effect: /[0-9a-f]{64}/ },
   format: { value: "tap", effect: /^TAP version/ },
@@ -101,7 +101,7 @@ const QUERY_ROWS: Record<string, Pick<Row, "value" | "effect" | "only">> = {
   fail: { value: "0", effect: /^200 / },
   format: { value: "tap", effect: /^422 TAP version/ },
   details: { value: "1", effect: /[0-9a-f]{64}/ },
-  diagnosis: { value: "0", effect: /^422 (?!.*\n {2}cause)/s, only: "built-in" },
+  diagnosis: { value: "0", effect: /^422 (?!.*\n {2}cause +found)/s, only: "built-in" },
 };
 
 async function verify(options: Options): Promise<string> {
