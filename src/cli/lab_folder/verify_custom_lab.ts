@@ -3,6 +3,7 @@ import { hashInsteadOf } from "../../base/text/sent_instead.ts";
 import { finished } from "../../base/work.ts";
 import { EntryError } from "../../build/walk_folder.ts";
 import { checkCustomHash } from "../../custom_labs/check/check_custom.ts";
+import { labSettings } from "../../custom_labs/check/lab_settings.ts";
 import { ignoredBy } from "../../custom_labs/custom_lab.ts";
 import { REPORT_OPTIONS } from "../arguments/options.ts";
 import { readDumpOrHash } from "../arguments/recognised_scenario.ts";
@@ -27,7 +28,8 @@ export async function verifyCustomLab(folder: string, call: Invocation): Promise
   const { commandLine, lab, expectedDumps } = context;
   await checkOutputs(call, commandLine);
   const testCase = selectedCase(context);
-  await requireComparison(context);
+  // Check only the lab's own options: flags may ignore the rest of this one dump.
+  await requireComparison({ ...context, settings: await labSettings(lab) });
   const after = selectedStep(commandLine);
   const actual = readDumpOrHash(commandLine, readFileOrFolder);
   // A placeholder for printed commands: the program that wrote the dump is unknown, and is never
