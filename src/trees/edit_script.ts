@@ -39,7 +39,7 @@ export function equalEnds(expected: Uint8Array, actual: Uint8Array): EqualEnds {
 /**
  * Finds the cheapest edit script from `expected` to `actual`. The common prefix and suffix are
  * removed first, so a single gap needs no search. Returns null if more than `limits.bytes` remain,
- * or if the search exceeds its cost or step limit.
+ * if they have too little in common, or if the search exceeds its cost or step limit.
  */
 export function* alignBytesInSlices(
   expected: Uint8Array,
@@ -56,11 +56,39 @@ export function* alignBytesInSlices(
   const changes = new ChangeList(prefix, prefix);
   if (from.length === 0 || to.length === 0) changes.exchange(from.length, to.length);
   else {
+    if (haveLittleInCommon(from, to, limits.cost)) return null;
     const steps = yield* findEditSteps(from, to, costs, limits, meter);
     if (steps === null) return null;
     changes.addSteps(steps, from, to);
   }
   return changes.list;
+}
+
+/** A search up to this cost is quick, even if it fails. */
+const QUICK_COST = 512;
+/** A longer range has too many of the possible blocks by chance. */
+const MAX_INDEXED_BYTES = 1 << 22;
+
+/**
+ * Estimates in linear time whether a script costs too much, because a search takes long to fail on
+ * compressed bytes. Each three-byte block that `to` lacks needs an edit. In a run of such blocks,
+ * bytes could pair up only by chance, so all of them count.
+ */
+function haveLittleInCommon(from: Uint8Array, to: Uint8Array, maxCost: number): boolean {
+  if (Math.min(maxCost, from.length) <= QUICK_COST || to.length > MAX_INDEXED_BYTES) return false;
+  const blockAt = (view: DataView, at: number) => (view.getUint16(at) << 8) | view.getUint8(at + 2);
+  const [fromView, toView, bits] = [viewOf(from), viewOf(to), new Uint8Array(1 << 21)];
+  for (let at = 0; at + 3 <= to.length; at++) {
+    const block = blockAt(toView, at);
+    (bits[block >> 3] as number) |= 1 << (block & 7);
+  }
+  let cost = 0;
+  for (let at = 0, run = 0; at + 3 <= from.length; at += 3) {
+    const block = blockAt(fromView, at);
+    run = (bits[block >> 3] as number) & (1 << (block & 7)) ? 0 : run + 1;
+    cost += Math.min(run, 3);
+  }
+  return cost > maxCost;
 }
 
 /** Builds an edit script by comparing bytes at equal offsets. A longer dump's tail is one gap. */

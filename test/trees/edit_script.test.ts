@@ -218,3 +218,34 @@ describe("the limit on steps bounds the work for", () => {
     }
   });
 });
+
+describe("ranges that have little in common", () => {
+  const costs = { substitution: 3, gap: 1 };
+  const noise = (seed: number, length: number) => {
+    let state = seed;
+    return Uint8Array.from({ length }, () => {
+      state = Math.imul(state, 1_664_525) + 1_013_904_223;
+      return state >>> 24;
+    });
+  };
+
+  test.each([0, 3000])("aren't searched, even if they share %i bytes", (shared) => {
+    const [a, b] = [1, 2].map((seed) =>
+      Uint8Array.of(seed, ...noise(3, shared), ...noise(seed, 3000)),
+    );
+    const meter = { steps: 0 };
+    expect(alignBytes(a, b, costs, { ...ROOMY, cost: 1500 }, meter)).toBeNull();
+    expect(meter.steps).toBe(0);
+  });
+
+  test.each([
+    ["a byte inserted after every second", (byte, i) => (i % 2 ? [byte, 0] : [byte]), 1200],
+    ["every tenth byte lost", (byte, i) => (i % 10 ? [byte] : []), 240],
+    ["every fourth byte changed", (byte, i) => [i % 4 ? byte : byte ^ 1], 900],
+  ])("don't include %s", (_, change, cost) => {
+    const expected = noise(1, 1200);
+    const actual = Uint8Array.from([...expected].flatMap(change));
+    const script = alignBytes(expected, actual, costs, { ...ROOMY, cost: Math.max(cost, 600) });
+    expect(script && costOf(script, costs)).toBe(cost);
+  });
+});
