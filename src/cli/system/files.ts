@@ -92,7 +92,7 @@ function readAtMost(file: string | number, limit: number): Buffer {
   let bytes = 0;
   try {
     // Size the first chunk for the whole file, plus one byte to detect its end.
-    let size = Math.max(CHUNK_BYTES, fstatSync(descriptor).size + 1);
+    let size = (fstatSync(descriptor).size || CHUNK_BYTES) + 1;
     while (bytes <= limit) {
       const chunk = Buffer.allocUnsafe(Math.min(size, limit + 1 - bytes));
       let filled = 0;

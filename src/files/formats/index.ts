@@ -3,7 +3,7 @@ import { once } from "../../base/once.ts";
 import { type Contents, contentsOf } from "../../base/pasted/contents.ts";
 import type { BinaryFormat } from "./binary/binary_format.ts";
 import type { Format } from "./format.ts";
-import { dialectOf } from "./lines/dialect.ts";
+import { isEvidentTable } from "./lines/dialect.ts";
 
 /**
  * A text format. Its reader gets UTF-8 without a byte order mark, and is loaded only for files that
@@ -46,7 +46,7 @@ export const FORMATS: readonly FormatRow[] = [
     name: "csv",
     hasLines: true,
     extensions: /\.[ct]sv$/i,
-    mayBe: (bytes) => dialectOf(bytes).isEvident,
+    mayBe: isEvidentTable,
     load: once(() => import("./csv.ts").then(({ CSV }) => CSV)),
   },
   TEXT_ROW,

@@ -1,6 +1,8 @@
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { utf8Bytes } from "../../../src/base/utf8_bytes.ts";
 import { BinaryNodeTable, TOP } from "../../../src/files/formats/binary/node_table.ts";
+import { dialectOf, isEvidentTable } from "../../../src/files/formats/lines/dialect.ts";
 import { LineMask, type MaskedParts } from "../../../src/files/formats/lines/line_mask.ts";
 import { MaskedLines } from "../../../src/files/formats/lines/masked_lines.ts";
 import { writeDecimal } from "../../../src/trees/decimal.ts";
@@ -53,4 +55,27 @@ test("a table of more than one chunk gives back every name, type and value", () 
     table.type(row).style === `s${i}` &&
     Object.is(table.valueOf(row), values[i % values.length]);
   expect(table.parts(TOP).filter(isIntact).length).toBe(count);
+});
+
+test("a text's first cell never rules out a table that its dialect shows", async () => {
+  const first = fc.constantFrom(
+    "id",
+    '"id"',
+    "",
+    '""',
+    "𝒜".repeat(40),
+    `"${"𝒜".repeat(40)}"`,
+    "7",
+    "<p>",
+  );
+  const start = fc.constantFrom("", "\n", "\r\n".repeat(200), " ");
+  const separators = fc.constantFrom(",", ";", "\t", " ");
+  const ends = fc.constantFrom("\n", "\r\n", "\r");
+  const texts = await fc.sample(fc.tuple(start, first, separators, ends), 500);
+  const answers = texts.map(([blank, cell, by, end]) => {
+    const bytes = utf8Bytes(`${blank}${cell}${by}hp${end}1${by}2${end}`);
+    expect(isEvidentTable(bytes)).toBe(dialectOf(bytes).isEvident);
+    return isEvidentTable(bytes);
+  });
+  expect(new Set(answers)).toEqual(new Set([true, false]));
 });

@@ -36,6 +36,8 @@ interface Sample {
 
 /** A plausible column name, as opposed to a number or a log line. */
 const PLAIN_NAME = /^\p{L}[\p{L}\d_ .()/%-]{0,39}$/u;
+/** Enough for the longest plain name, its quotes and a separator. */
+const NAME_BYTES = 164;
 /**
  * Matches cells that can't be column names: they begin like a number or date, or contain a time or
  * a pair such as pid=7.
@@ -73,6 +75,14 @@ export function dialectOf(bytes: Uint8Array, fileName = ""): Dialect {
     hasNumbersInHeader: header?.some((name) => NOT_A_NAME.test(name)) ?? false,
     isEvident: isAll && rows.length > 1 && header === first && first.every(isPlain),
   };
+}
+
+/** Whether the content alone shows a table. Its first cell rules out most texts quickly. */
+export function isEvidentTable(bytes: Uint8Array): boolean {
+  const start = bytes.findIndex((byte) => byte !== RETURN && byte !== LINE_FEED);
+  const head = losslessText(bytes.subarray(start, start + NAME_BYTES));
+  const [, name] = /^"?([^",;\t\r\n]*)"?[,;\t]/.exec(head) ?? [];
+  return name !== undefined && (name === "" || PLAIN_NAME.test(name)) && dialectOf(bytes).isEvident;
 }
 
 export function numberedColumn(index: number): string {

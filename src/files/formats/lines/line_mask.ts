@@ -36,6 +36,9 @@ export interface MaskedParts {
 
 export const NO_PARTS: MaskedParts = { table: new Int32Array(0), from: 0, until: 0 };
 
+/** Each file of a folder needs the same mask, whose pattern is slow to build. */
+let latest: LineMask | undefined;
+
 /**
  * Masks the parts of lines that vary from run to run: timestamps, and the values of keys such as
  * `pid=`.
@@ -47,8 +50,10 @@ export class LineMask {
 
   /** Builds a mask from the names that pass {@link isMaskName}; null if none does. */
   static of(names: readonly string[]): LineMask | null {
-    const maskNames = new Set(names.filter(isMaskName));
-    return maskNames.size === 0 ? null : new LineMask([...maskNames]);
+    const maskNames = [...new Set(names.filter(isMaskName))];
+    if (maskNames.length === 0) return null;
+    if (latest?.names.join() !== maskNames.join()) latest = new LineMask(maskNames);
+    return latest;
   }
 
   private constructor(names: readonly string[]) {
