@@ -119,7 +119,8 @@ async function findWrongPaths(files: readonly PairedFile[], compare: Compare): P
   const paths: string[] = [];
   for (const file of files) {
     try {
-      const findings = await compareFile(file, compare);
+      const settings = file.settings && { ...file.settings, isBrief: true };
+      const findings = await compareFile({ ...file, settings }, compare);
       if (findings !== null && findings.comparison.verdict !== "match") paths.push(file.path);
     } catch (error) {
       // The first wrong file has already decided the verdict.

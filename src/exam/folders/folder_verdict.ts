@@ -22,7 +22,9 @@ export type PlainResult =
 /** How a front end reads the files of two folders. */
 export interface FolderReader {
   readonly names: readonly [a: string, b: string];
-  compare(pair: FolderPlan["pairs"][number]): Promise<Report | PlainResult>;
+  /** Whether only the first mismatch's report is shown. The later ones are brief, and aren't kept. */
+  readonly showsOneReport: boolean;
+  compare(pair: FolderPlan["pairs"][number], isBrief: boolean): Promise<Report | PlainResult>;
   /** Says why `compare` failed. Rethrows an error that should end the whole comparison. */
   describeError(error: Error): string;
 }
@@ -59,14 +61,21 @@ export async function judgeFolders(plan: FolderPlan, reader: FolderReader): Prom
   };
   for (const pair of plan.pairs) {
     const [name] = pair.names;
+    const hasMismatch: boolean = shown !== null && shown.verdict !== "match";
+    const isBrief = reader.showsOneReport && hasMismatch;
     try {
-      const report = await reader.compare(pair);
+      const report = await reader.compare(pair, isBrief);
       if ("isMatch" in report) {
         addPlain(name, report);
         continue;
       }
-      cases.push(...examOfReport(report, name, report.reproduce.program).cases);
-      if (shown === null || shown.verdict === "match") shown = report;
+      if (isBrief && report.verdict !== "match") {
+        addPlain(name, { isMatch: false, finding: findingOf(report) });
+        continue;
+      }
+      // Keep a copy, whose strings take a tenth of the memory of those built piece by piece.
+      cases.push(...examOfReport(structuredClone(report), name, report.reproduce.program).cases);
+      if (!hasMismatch) shown = report;
       if (report.verdict !== "match") wrong.push({ name, finding: findingOf(report) });
     } catch (error) {
       // Record the error and go on with the other files.

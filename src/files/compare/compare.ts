@@ -191,13 +191,15 @@ export class Comparer {
     return this.context.served?.find(({ source }) => source?.lab.id === id) ?? null;
   }
 
+  /** With `isBrief`, a mismatch's report may lack its hints and byte edits. */
   async compare(
     a: NamedFile,
     b: NamedFile,
     runContext = this.context.runContext,
+    isBrief = false,
   ): Promise<ComparedPair> {
     const files = await decodeFiles([a, b], this.options.as, runContext);
-    const compared = await this.compareDecoded(...files, runContext);
+    const compared = await this.compareDecoded(...files, runContext, isBrief);
     const { report } = compared;
     if (files.some(({ form }) => form !== null)) {
       const isSwapped = compared.lab !== null && compared.findings.swapped !== null;
@@ -249,6 +251,7 @@ export class Comparer {
     a: FileToCompare,
     b: FileToCompare,
     runContext?: RunContext,
+    isBrief = false,
   ): Promise<ComparedPair> {
     const { context } = this;
     const layout = this.layoutFor(a.bytes);
@@ -278,7 +281,7 @@ export class Comparer {
         names,
         dumps,
         layout,
-        settings: this.settings(options, layout, hasFormat),
+        settings: { ...this.settings(options, layout, hasFormat), isBrief },
         command,
       };
       const byteComparison = await compareInMemory(files, runContext).catch((error) =>

@@ -12,6 +12,7 @@ import {
 import type { AlignmentInput } from "../../dumps/align/interpretation.ts";
 import { Comparator, type Comparison } from "../../dumps/compare/comparator.ts";
 import { lineAt, RawFields } from "../../dumps/compare/raw_fields.ts";
+import type { Diff } from "../../trees/difference.ts";
 import { alignedRangeEnd, type Change, equalEnds } from "../../trees/edit_script.ts";
 import { compareFormats } from "./compare_formats.ts";
 import type { CompareSettings, RawFindings, TwoFiles } from "./files_findings.ts";
@@ -93,7 +94,7 @@ export async function compareRaw(
     actual_offset: change.actual_offset - base,
   }));
   const aligning = alignRaw(
-    text,
+    text ?? binary,
     changes,
     { map: fields, expected: expectedBytes, actual: actualBytes },
     runContext,
@@ -102,7 +103,9 @@ export async function compareRaw(
   const isInPlace = observation?.kind === "byte-order";
   // A masked report has no edits, because they would quote raw bytes.
   const isMasked = settings.mayHoldSecret && text !== null && binary === null;
-  const skipped = isSame || isMasked ? "equal" : isInPlace ? "by-offset-is-as-good" : null;
+  const isUnshown = settings.isBrief && (binary ?? text)?.diff.total;
+  const skipped =
+    isSame || isMasked || isUnshown ? "equal" : isInPlace ? "by-offset-is-as-good" : null;
   const mayBeMoved = text === null && first !== null && observation === null;
   return {
     read_as: areTexts ? "text" : "bytes",
@@ -167,20 +170,20 @@ const MAX_STEPS_WITH_FORMAT = LIMITS.align_steps / 64;
  * format found a reordering.
  */
 function* alignRaw(
-  text: FormatDiff | null,
+  parsed: { readonly diff: Diff } | null,
   changes: readonly Change[] | undefined,
   { map, expected, actual }: Pick<AlignmentInput, "map" | "expected" | "actual">,
   runContext: RunContext | undefined,
 ): Work<Alignment | NoAlignment> {
   const limits = alignmentLimits(runContext?.diagnosis_work);
-  if (text === null) {
+  if (parsed === null) {
     return yield* changes === undefined
       ? alignFields(map, expected, actual, limits)
       : alignByChanges(changes, map, expected, actual);
   }
   if (changes === undefined) {
     const isShort = Math.max(expected.length, actual.length) <= LIMITS.ordered_bytes;
-    const isOrder = text.diff.differences.some(({ order }) => order !== null);
+    const isOrder = parsed.diff.differences.some(({ order }) => order !== null);
     if (!isShort || isOrder) return { skipped: "too-different" };
     const steps = Math.min(limits.steps, MAX_STEPS_WITH_FORMAT);
     return yield* alignFields(map, expected, actual, { ...limits, steps });

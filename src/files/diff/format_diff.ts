@@ -43,6 +43,11 @@ export interface FormatSettings {
   /** Used to detect the format by extension. */
   readonly fileNames?: readonly [expected: string, actual: string];
   readonly listed?: number;
+  /**
+   * Set if only the verdict and the differences will be shown, as for a file in an archive or in a
+   * table. A format then finds no byte edits, and collects no values for hints.
+   */
+  readonly isBrief?: boolean;
   /** Set for a custom lab that leaves a value uncompared, which its reports must not quote. */
   readonly mayHoldSecret?: boolean;
   /** For excerpts, the number of lines and bytes before them; absent for whole files. */

@@ -43,11 +43,12 @@ async function compareFolders(
   let started = 0;
   const { verdict, cases, wrong, uncompared, isOnlyGuessed, notes } = await judgeFolders(plan, {
     names: [a.name, b.name],
+    showsOneReport: false,
     async compare({ names, comparer }) {
       onProgress(Math.floor((100 * started++) / plan.pairs.length));
       const files = await Promise.all([read(a, names[0]), read(b, names[1])]);
       const fitted = await comparer.withServedLayout(files);
-      const { report } = await fitted.compare(...files);
+      const { report } = await fitted.compare(...files, undefined, true);
       if (fitted !== comparer && report.verdict === "match") fitted.confirmMatch();
       return report;
     },

@@ -77,6 +77,7 @@ async function reportOn(
   b: string,
   comparer: Comparer,
   pasted: readonly (NamedFile | null)[] = [],
+  isBrief = false,
 ): Promise<Report> {
   if (comparer.takesLongTexts && !pasted.some(Boolean) && (isLong(a) || isLong(b))) {
     const { longText } = await import("../../system/long_files.ts");
@@ -88,5 +89,5 @@ async function reportOn(
   if (expected.bytes.length + actual.bytes.length === 0) {
     notice(`assay diff: both dumps are empty: ${a} and ${b}`);
   }
-  return (await comparer.compare(expected, actual)).report;
+  return (await comparer.compare(expected, actual, undefined, isBrief)).report;
 }

@@ -366,6 +366,7 @@ class BinaryComparison {
       ...settings,
       ...innerNames(scope, settings),
       ...innerParseOptions(packed, read.name, settings),
+      isBrief: true,
     };
   }
 
