@@ -315,3 +315,23 @@ test("--cross names the program that accepted an invalid input, which can be a k
   expect((await cross(copy, known("a:bad/no"))).code).toBe(1);
   expect((await cross("cat -", known("bad/no"))).code).toBe(0);
 });
+
+test("a report names Git only if an expected file's CRLF is all that is wrong", async () => {
+  const pairs = {
+    json: ['{\n"a": 1\n}\n', '{\r\n"a": 1\r\n}\r\n'],
+    text: ["a\nb\n", "a\r\nb\r\n"],
+    with_crlf_output: ["a\r\nb\r\n", "a\nb\n"],
+    with_wrong_line: ["a\nc\n", "a\r\nb\r\n"],
+  };
+  const files = Object.entries(pairs).flatMap(([name, [output, expected]]) => [
+    [`${name}.in`, output],
+    [`${name}.out`, expected],
+  ]);
+  const lab = writeLab("input: '*.in'\nexpected: '*.out'", Object.fromEntries(files));
+  const { cases, outcomes } = await exam(lab, "cat");
+  expect(outcomes).toEqual(Array(4).fill("failed"));
+  const blamed = cases.filter(({ report }) =>
+    /Git.*\.gitattributes/.test(`${report?.files?.notes}`),
+  );
+  expect(blamed.map(({ name }) => name)).toEqual(["suite/json", "suite/text"]);
+});
