@@ -18,7 +18,13 @@ import {
   printedText,
 } from "./alignment_messages.ts";
 import { withRebuiltDump } from "./rebuilt_dump.ts";
-import { describeEqualBytes, GUESSED_SCENARIO, RECOGNISED_SCENARIO } from "./sentence.ts";
+import {
+  type DumpNames,
+  describeEqualBytes,
+  GUESSED_SCENARIO,
+  RECOGNISED_SCENARIO,
+  sentenceOf,
+} from "./sentence.ts";
 
 /** The fields of a report's first line. For a dump, all are known before the diagnosis. */
 type VerdictSource = Pick<
@@ -63,6 +69,11 @@ export function renderVerdict(submitted: VerdictSource, paint = UNPAINTED): stri
       : `first divergence at ${first.offset_hex} (byte ${first.offset}), ${first.field}`;
   const state = after === null ? "" : `, after ${stepNameOf(report)} ${after}`;
   return line(`${subject}: ${place}${describeMismatch(report)}${state}${recognised}`);
+}
+
+/** The result in one sentence. `names` serve a built-in lab's report, which has no file names. */
+export function describeResult(report: Report, names: DumpNames): string {
+  return report.files === undefined ? sentenceOf(report, names) : filesSentence(report);
 }
 
 /** The first line of a file comparison, without the verdict word. */

@@ -2,7 +2,7 @@ import { plural } from "../../base/text/plural.ts";
 import { pairFolders, planFolders } from "../../exam/folders/compare_folders.ts";
 import { GUESS_CAVEAT } from "../../exam/folders/folder_messages.ts";
 import { judgeFolders } from "../../exam/folders/folder_verdict.ts";
-import { filesSentence } from "../../report/dump/verdict_text.ts";
+import { describeResult } from "../../report/dump/verdict_text.ts";
 import type { Report } from "../../report/schema.ts";
 import {
   type ComparerInput,
@@ -60,7 +60,9 @@ async function compareFolders(
     return {
       path: name,
       isMatch: outcome === "passed",
-      finding: report ? describePair(report) : (findings.get(name) ?? (trouble?.message as string)),
+      finding: report
+        ? describePair(report, name)
+        : (findings.get(name) ?? (trouble?.message as string)),
       pair: pair ? { paths: pair.names, selection: pair.selection } : null,
     };
   });
@@ -92,7 +94,7 @@ async function compareFolders(
 const LISTED_FILES = 20;
 const SAME = "the same";
 
-function describePair(report: Report): string {
+function describePair(report: Report, name: string): string {
   const isEqual = report.verdict === "match" && report.expected.sha256 === report.actual.sha256;
-  return isEqual ? SAME : filesSentence(report);
+  return isEqual ? SAME : describeResult(report, { actual: name, right: SAME });
 }
