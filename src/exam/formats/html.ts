@@ -4,8 +4,7 @@ import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
 import type { RuleId } from "../../labs/parts/rule_id.ts";
 import { ONLY_A_HASH } from "../../report/dump/seen_messages.ts";
-import { sentenceOf } from "../../report/dump/sentence.ts";
-import { filesSentence, stepNameOf } from "../../report/dump/verdict_text.ts";
+import { describeResult, stepNameOf } from "../../report/dump/verdict_text.ts";
 import { linkToRule } from "../../report/links/specification_address.ts";
 import type { ReportSummary } from "../../report/report_summary.ts";
 import type { Report } from "../../report/schema.ts";
@@ -41,10 +40,10 @@ const FULL_REPORTS = 50;
 /** How many differing fields are visible at first; the rest are collapsed. */
 const OPEN_FIELDS = 12;
 
-/** Renders labelled lines so that long ones wrap to the right of the label column. */
-function wrapLabelledLines(lines: readonly string[]): string {
+/** Renders labelled lines so that long ones wrap to the right of the label column. Hex rows never wrap. */
+function wrapLabelledLines(lines: readonly string[], isHex = false): string {
   if (lines.length === 0) return "";
-  return `<pre class="told">${lines.map((line) => `<span>${escapeHtml(line)}</span>`).join("")}</pre>`;
+  return `<pre class="told${isHex ? " hex" : ""}">${lines.map((line) => `<span>${escapeHtml(line)}</span>`).join("")}</pre>`;
 }
 
 /**
@@ -272,10 +271,8 @@ function reportParts(
     ...(scenario === null ? [] : [`scenario ${scenario}`]),
     ...(after === null ? [] : [`after ${stepNameOf(report)} ${after}`]),
   ];
-  const sentence =
-    report.files === undefined
-      ? sentenceOf(report, { actual: dumps?.files[1]?.name ?? "Your dump", right: "correct" })
-      : filesSentence(report);
+  const actual = dumps?.files[1]?.name ?? "Your dump";
+  const sentence = describeResult(report, { actual, right: "correct" });
   // Leave the URL out of the text, since it becomes a link below.
   const groups = blocksOf({ ...report, reproduce: { ...reproduce, page: null } }, summary)
     // Drop this line, because the verdict's sentence already says the same.
@@ -285,7 +282,10 @@ function reportParts(
     `<p class="faint">${escapeHtml(subject.join(", "))}</p>`,
     linkTo(reproduce.page),
     ...[dumps?.notes ?? [], ...groups].map((blocks) =>
-      wrapLabelledLines(renderBlocks(blocks, { isDetailed: true })),
+      wrapLabelledLines(
+        renderBlocks(blocks, { isDetailed: true }),
+        blocks.some(({ isHexRow }) => isHexRow),
+      ),
     ),
     ruleLinks(
       summary.causes.map(({ rule }) => rule),

@@ -33,7 +33,8 @@ import { formatPercent, hasPassed, rowOf, type Scoreboard } from "./scoreboard.t
 const STYLE = `
 th{overflow-wrap:normal}.scores,.parts{overflow-x:auto}
 .scores tr>*{vertical-align:middle}.scores td{white-space:nowrap}.scores b{font-size:1.4em}meter{width:min(14em,12vw)}
-.parts td{white-space:nowrap}.parts th[scope=row]{font-weight:400;min-width:11em;overflow-wrap:anywhere}
+.parts td{white-space:nowrap}.parts tr>:first-child{position:sticky;left:0;background:Canvas}
+.parts th[scope=row]{font-weight:400;min-width:11em;overflow-wrap:anywhere}
 .cases details{margin:0;border-bottom:1px solid light-dark(#d1d9e0,#30363d);overflow-wrap:anywhere}
 .cases summary,.heads{display:flex;gap:0 8px;padding:4px 0;font-size:.9em}
 .cases summary>*,.heads>*{flex:0 1 10.5em;min-width:0;overflow-wrap:anywhere}

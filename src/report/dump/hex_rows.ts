@@ -33,7 +33,11 @@ export function hexBlocks(report: Report, neighbours = 1): Block[] {
   );
   const wrong = first.context.findLastIndex(({ offset }) => offset <= first.offset);
   const from = Math.max(0, Math.min(wrong, rows.length - 1) - neighbours);
-  return rows.map((row, i) => ({ ...hexBlock(row), isDetail: i < from || i > from + neighbours }));
+  return rows.map((row, i) => ({
+    ...hexBlock(row),
+    isHexRow: true,
+    isDetail: i < from || i > from + neighbours,
+  }));
 }
 
 /**

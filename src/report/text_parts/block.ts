@@ -30,6 +30,8 @@ export interface Block {
   readonly withoutHint?: Block;
   /** Whether a blank line precedes the block even when it directly follows the verdict. */
   readonly standsApart?: boolean;
+  /** Whether the lines are columns of bytes, which wrapping would misalign. */
+  readonly isHexRow?: boolean;
   /** The index of a line that stands out, and its tone. */
   readonly painted?: readonly [line: number, tone: Tone];
 }

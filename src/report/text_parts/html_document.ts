@@ -12,6 +12,7 @@ a{overflow-wrap:anywhere}
 code,pre{font-family:ui-monospace,monospace;font-size:.87em;overflow-wrap:anywhere}
 pre{white-space:pre-wrap;margin:4px 0}
 .told{margin:1em 0}.told span{display:block;min-height:.8em;padding-left:10ch;text-indent:-10ch}
+.hex{white-space:pre;overflow-x:auto;font-size:min(.87em,2.5vw)}
 table{border-collapse:collapse;font-size:.9em}
 th,td{text-align:left;vertical-align:top;padding:3px 14px 3px 0;border-bottom:1px solid light-dark(#d1d9e0,#30363d);overflow-wrap:anywhere}
 th[scope=row]{min-width:7.5em}

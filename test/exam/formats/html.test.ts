@@ -132,3 +132,10 @@ describe("a report as one HTML file", () => {
     expect(html).not.toContain('class="verdict match"');
   });
 });
+
+test("only a report's hex rows are kept from wrapping", () => {
+  const html = htmlOfReport(mismatch, "zab/A");
+  expect(html.match(/<pre class="told hex"><span>\w+/g)).toEqual([
+    expect.stringMatching(/0{6}..$/),
+  ]);
+});
