@@ -5,6 +5,7 @@ import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
 import { commandsFor } from "../../custom_labs/check/check_served.ts";
 import { expectationOf, readListedFile } from "../../custom_labs/custom_lab.ts";
 import { inputHref } from "../../custom_labs/inputs/input_cases.ts";
+import { expectsFolder } from "../../custom_labs/sample_dump.ts";
 import type { LabWithSource } from "../../custom_labs/served/lab_source.ts";
 import { idInLab } from "../../labs/parts/suite.ts";
 import type { CaseMatches } from "../../report/links/case_matches.ts";
@@ -45,11 +46,16 @@ async function describeCase(lab: LabWithSource, testCase: CustomCase, origin: st
   const wantsHash = expected?.size_bytes === null && requiredOutput(program, testCase) !== "dump";
   const isShown = input !== undefined && input.size_bytes <= LIMITS.page_input_bytes;
   const text = isShown ? textIn(await readListedFile(lab.files, input)) : null;
+  const commands = commandsFor(
+    { origin, lab, testCase },
+    0,
+    await expectsFolder(lab, testCase.name),
+  );
   return {
     ...listCase(testCase),
     command: wantsHash
       ? `${program} ${flags}`
-      : (commandsFor({ origin, lab, testCase }, 0).program?.replace(/^PROGRAM/, program) ?? ""),
+      : (commands.program?.replace(/^PROGRAM/, program) ?? ""),
     sha256: expected?.sha256 ?? null,
     input: input ? { href: inputHref(lab.id, input), size_bytes: input.size_bytes, text } : null,
   };

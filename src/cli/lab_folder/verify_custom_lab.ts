@@ -2,9 +2,11 @@ import { LIMITS } from "../../base/limits.ts";
 import { hashInsteadOf } from "../../base/text/sent_instead.ts";
 import { finished } from "../../base/work.ts";
 import { EntryError } from "../../build/walk_folder.ts";
+import { placeholderProgram } from "../../custom_labs/cases/case_output.ts";
 import { checkCustomHash } from "../../custom_labs/check/check_custom.ts";
 import { labSettings } from "../../custom_labs/check/lab_settings.ts";
 import { ignoredBy } from "../../custom_labs/custom_lab.ts";
+import { expectsFolder } from "../../custom_labs/sample_dump.ts";
 import { REPORT_OPTIONS } from "../arguments/options.ts";
 import { readDumpOrHash } from "../arguments/recognised_scenario.ts";
 import { type Invocation, UsageError } from "../arguments/usage.ts";
@@ -32,11 +34,15 @@ export async function verifyCustomLab(folder: string, call: Invocation): Promise
   await requireComparison({ ...context, settings: await labSettings(lab) });
   const after = selectedStep(commandLine);
   const actual = readDumpOrHash(commandLine, readFileOrFolder);
-  // A placeholder for printed commands: the program that wrote the dump is unknown, and is never
-  // run.
-  const program = new UserProgram("PROGRAM", context.programSettings);
-  const reproduce = customLabCommands(context, program, testCase, after);
   const expected = await expectedDumps.dumpOf(testCase, after);
+  const writesFolder = await expectsFolder(lab, testCase.name, expected.dump);
+  // The program that wrote the dump is unknown, and is never run.
+  const program = new UserProgram(
+    placeholderProgram(testCase, writesFolder),
+    context.programSettings,
+  );
+  program.writesFolder = writesFolder;
+  const reproduce = customLabCommands(context, program, testCase, after);
   const sha256 = "dump" in actual ? hashInsteadOf(expected, actual.dump) : null;
   const input = sha256 === null ? actual : { sha256 };
   const ignored = [

@@ -88,9 +88,23 @@ export function withDumpPath(testCase: CaseCall, path: string): string {
   return splitWords(flags).map(replace).map(shellWord).join(" ");
 }
 
-/** Builds a command that saves a case's dump to `file`. `program` has no placeholder. */
-export function saveStateCommand(program: string, testCase: CaseCall, file: string): string {
-  const command = `${program} ${withDumpPath(testCase, file)}`.trimEnd();
+/**
+ * Stands for an unknown program in printed commands. A folder can't go to stdout, so a program that
+ * writes one gets its path, unless the case's flags have it.
+ */
+export function placeholderProgram(testCase: CaseCall, writesFolder: boolean): string {
+  return writesFolder && !namesDumpPath(testCase) ? `PROGRAM ${DUMP_PLACEHOLDER}` : "PROGRAM";
+}
+
+/** Builds a command that saves a case's dump to `file`. `input` is the file for its stdin. */
+export function saveStateCommand(
+  program: string,
+  testCase: CaseCall,
+  file: string,
+  input?: string,
+): string {
+  const args = input === undefined ? withDumpPath(testCase, file) : `< ${input}`;
+  const command = `${program.replace(DUMP_PLACEHOLDER, file)} ${args}`.trimEnd();
   if (needsDumpFlag(program, testCase)) return dumpToFileCommand(command, null, file);
   return writesFile(program, testCase) ? command : `${command} > ${file}`;
 }

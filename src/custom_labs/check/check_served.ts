@@ -10,10 +10,11 @@ import {
   EXPECTED_FILE,
   type NamedFiles,
 } from "../../report/text_parts/printed_files.ts";
-import { saveStateCommand, withDumpPath } from "../cases/case_output.ts";
+import { placeholderProgram, saveStateCommand, withDumpPath } from "../cases/case_output.ts";
 import type { CustomCase } from "../cases/read_cases.ts";
 import type { CustomLab } from "../custom_lab.ts";
 import { inputHref, printedCopyName, queryValue } from "../inputs/input_cases.ts";
+import { expectsFolder } from "../sample_dump.ts";
 import { checkCustomHash, checkCustomOutput } from "./check_custom.ts";
 import { labSettings } from "./lab_settings.ts";
 
@@ -45,7 +46,8 @@ export async function checkServed(
   runContext?: RunContext,
 ): Promise<Report> {
   const { lab, testCase } = served;
-  const reproduce = commandsFor(served, expectedDumpSize(expected) ?? 0);
+  const isFolder = await expectsFolder(lab, testCase.name, expected.dump);
+  const reproduce = commandsFor(served, expectedDumpSize(expected) ?? 0, isFolder);
   if (typeof submission === "string")
     return checkCustomHash(lab, testCase, expected, submission, reproduce);
   const settings = await labSettings(lab, runContext);
@@ -66,16 +68,28 @@ export async function checkServed(
   return report;
 }
 
-export function commandsFor(served: ServedCase, size: number): Report["reproduce"] {
+/** `size` and `isFolder` describe the expected dump. */
+export function commandsFor(
+  served: ServedCase,
+  size: number,
+  isFolder: boolean,
+): Report["reproduce"] {
   const { origin, lab, testCase } = served;
   const named = lab.namedFiles;
   const dump = chooseFileName(DUMP_FILE, named);
-  const command = formatServedCommand(testCase, named);
+  const { input } = testCase;
+  const copy = input && printedCopyName(input, named);
+  const steps = [
+    input && `curl -fsS -o ${copy} '${origin}${inputHref(lab.id, input)}'`,
+    // A folder's old files would become part of the new dump.
+    isFolder && `rm -rf ${dump}`,
+    saveStateCommand(placeholderProgram(testCase, isFolder), testCase, dump, copy),
+  ];
+  // curl can't post a folder.
+  const canPost = !isFolder && size <= LIMITS.recorded_body_bytes;
   return {
-    program: testCase.input
-      ? `curl -fsS -o ${printedCopyName(testCase.input, named)} '${origin}${inputHref(lab.id, testCase.input)}' && ${command} > ${dump}`
-      : saveStateCommand("PROGRAM", testCase, dump),
-    curl: size > LIMITS.recorded_body_bytes ? null : postCommand(dump, caseUrl(served, "verify")),
+    program: steps.filter(Boolean).join(" && "),
+    curl: canPost ? postCommand(dump, caseUrl(served, "verify")) : null,
     expected_dump: `curl -sS -o ${chooseFileName(EXPECTED_FILE, named)} '${caseUrl(served, "expected")}&format=dump'`,
     page: null,
   };

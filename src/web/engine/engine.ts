@@ -181,7 +181,7 @@ export const HANDLERS = {
 
   folder_dump: lazyHandler(async () => (await import("./served_labs.ts")).readDroppedFolder),
 
-  expects_folder: lazyHandler(async () => (await import("./served_labs.ts")).expectsFolder),
+  expects_folder: lazyHandler(async () => (await import("./served_labs.ts")).expectsFolderInRun),
 
   layout_fits: lazyHandler(async () => (await import("./layout_fit.ts")).doesLayoutFit),
 

@@ -399,3 +399,14 @@ test("an ignored file stays hidden if the output isn't a folder", async () => {
   expect(JSON.parse(reports.json).totals.failed).toBe(1);
   expect(JSON.stringify(reports)).not.toMatch(/PRIVATE|50524956415445/);
 });
+
+test.each([
+  ["--days 1", " {dump}", "rm -rf dump.bin && PROGRAM dump.bin --days 1"],
+  ["{dump}", "", "rm -rf dump.bin && PROGRAM dump.bin"],
+])("with the flags %s, verify's rerun writes a folder", async (flags, suffix, command) => {
+  const lab = writeLab("", { "cases.tsv": `${flags}\tone\n` });
+  const program = script(temporaryFolder(), "reference.sh", writerOf(FILES)) + suffix;
+  await runCli(["record", "--lab", lab, "--program", program]);
+  const { stdout } = await runCli(["verify", "--lab", lab, writeFolder({ other: "x" })]);
+  expect(stdout).toContain(`rerun     ${command}\n`);
+});

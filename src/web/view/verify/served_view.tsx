@@ -4,11 +4,13 @@ import { describeGuess } from "../../../report/runs/scenario_messages.ts";
 import type { Report } from "../../../report/schema.ts";
 import { renderText } from "../../../report/text.ts";
 import { otherLabOf } from "../../model/classify.ts";
+import { folderRoot } from "../../model/roots.ts";
 import { describeJobError, jobKey } from "../../model/session/jobs.ts";
 import type { SubmittedFile } from "../../model/session/verify_inputs.ts";
 import { DumpBrowser } from "../bytes/browser.tsx";
 import { Alert } from "../parts/alert.tsx";
-import { useJob, useSession, useStateOf } from "../parts/session.ts";
+import { FilesButton } from "../parts/drop.tsx";
+import { dropped, useJob, useSession, useStateOf } from "../parts/session.ts";
 import { AnswerButton } from "./answer_button.tsx";
 import { CaseSearch, CaseView } from "./case_choice.tsx";
 import { DropZone } from "./drop_zone.tsx";
@@ -38,8 +40,13 @@ export function ServedView({ lab, subject }: { lab: ServedPreview; subject: Subj
         <h2 id="files">Check a dump of {lab.name}</h2>
         <CaseSearch key={lab.id} lab={lab.id} chosen={scenario} />
         {scenario !== null && <CaseView lab={lab.id} name={scenario} />}
-        <DropZone
-          error={alert ?? describeJobError(ofCustom.error ?? check.error) ?? lab.error ?? null}
+        <DropZone>
+          <FilesButton isFolder onFiles={(files) => dispatch(dropped([folderRoot(files)]))}>
+            Choose a folder…
+          </FilesButton>
+        </DropZone>
+        <Alert
+          text={alert ?? describeJobError(ofCustom.error ?? check.error) ?? lab.error ?? null}
         />
       </section>
       <DumpSet />
