@@ -252,3 +252,35 @@ test("an exact title comes first, and a paste of it selects its case", async () 
     await input.getByText("input 2").waitFor();
   }
 });
+
+test("a folder of dumps is a set, unless the lab's recordings are folders", async () => {
+  const oracle = await startOracle({ labs: readChangedZab });
+  onTestFinished(() => oracle.stop());
+  const { page } = await openPage({ context }, oracle.url);
+  const files = CHANGED_CASES.slice(0, 3).map(({ id, after }) => [`new/zab-${id}.bin`, after]);
+  await dropFiles(page, Object.fromEntries(files));
+  await page.getByText("All 3 dumps are correct").waitFor();
+});
+
+test("a lab of folders has a folder picker, and a command that writes a folder", async () => {
+  const dump = Buffer.from("== a.txt, 3 bytes\noak\n");
+  const one = { flags: "--days 1", size_bytes: dump.length, sha256: sha256Of(dump) };
+  const files = new Map([
+    ["cases.tsv", "--days 1\tone\n"],
+    ["golden/manifest.json", JSON.stringify({ assay: 1, cases: { one } })],
+    ["golden/one.bin", dump.toString()],
+  ]);
+  const oracle = await startOracle({ labs: assetsOf(files) });
+  onTestFinished(() => oracle.stop());
+  const folder = mkdtempSync(join(tmpdir(), "out-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  writeFileSync(join(folder, "a.txt"), "elm");
+  const { page } = await openPage({ context }, `${oracle.url}/#verify?lab=ours&scenario=one`);
+  const command = "rm -rf dump.bin && PROGRAM dump.bin --days 1";
+  expect(await page.locator(".door .copy code").first().innerText()).toBe(command);
+  await page.getByLabel("Choose a folder").setInputFiles(folder);
+  const report = await page.locator(".result pre").innerText();
+  expect(report).toMatch(/^MISMATCH .* in a.txt/);
+  expect(report).toContain(command);
+  expect(report).not.toContain("curl");
+});
