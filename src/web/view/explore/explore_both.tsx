@@ -1,4 +1,4 @@
-import { useMemo, useRef } from "preact/hooks";
+import { useMemo } from "preact/hooks";
 import { capitalise } from "../../../base/text/sentences.ts";
 import { fragmentOf } from "../../../report/links/page_url.ts";
 import type { BugComparison, ComparedStep, DivergentStep } from "../../engine/protocol.ts";
@@ -27,7 +27,7 @@ export function BothRuns({
   const input = known ? null : { subject, bug: comparison.bug, step: tick };
   const { result, error } = useDebouncedJob("compared_step", input);
   // Keep showing the previous step, with its heading, until the next one has loaded.
-  const latest = useRef<ComparedStep>(divergence);
+  const latest = useMemo(() => ({ current: divergence as ComparedStep }), [divergence]);
   latest.current = known ?? (result?.step === tick ? result : latest.current);
   const shown = latest.current;
   const stops = useMemo(() => {

@@ -81,8 +81,11 @@ export function ClusterView(props: ClusterProps) {
     const isLeading = leads(node);
     const timer = timers[node];
     const deadline = timer === undefined ? 0 : Number(valueAt(timer, tick));
+    // A plan of nodes has only one cut, which ends for all of them at once.
+    const isShared = cuts?.of === "nodes" && unplugged.size > 1;
+    const plugIn = isShared ? `Plug in all ${scope.row_name}s` : "Plug it in";
     const actions: Action[] = [
-      [pressed(node, null) === true ? "Plug it in" : "Unplug it", () => toggleCut(node, null)],
+      [pressed(node, null) === true ? plugIn : "Unplug it", () => toggleCut(node, null)],
     ];
     const side = minorityFrom(node, nodes);
     if (cuts?.of === "links" && side.length > 1) {
@@ -118,7 +121,14 @@ export function ClusterView(props: ClusterProps) {
           actions={actionsOf(chosen)}
         />
       )}
-      <p class="hint">{editor.error ?? hint()}</p>
+      <p class="hint">
+        {editor.error ?? hint()}{" "}
+        {editor.error !== null && cuts?.of === "nodes" && (
+          <button type="button" onClick={() => editor.removeCut(tick)}>
+            Remove that cut
+          </button>
+        )}
+      </p>
     </div>
   );
 }

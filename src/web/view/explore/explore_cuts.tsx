@@ -17,6 +17,8 @@ export const NO_MOMENT = { at: null, tick: null, event: null, from: null, until:
 export interface CutEditor {
   /** Disconnects or reconnects a node or link, starting at a given step. */
   switchCut(change: CutSwitch): void;
+  /** Removes the run's first cut, and stays at step `tick`. */
+  removeCut(tick: number): void;
   /** Drops all messages to a node through step `span.until`, in which its timer expires. */
   silence(node: number, span: StepSpan): void;
   /** Schedules another client command for step `at`. */
@@ -81,6 +83,8 @@ export function useCutEditor(
   };
   return {
     switchCut: (to) => add(to.at, (run) => runJob("switched", { ...run, change: to })),
+    removeCut: (tick) =>
+      add(tick, (run) => runJob("switched", { ...run, change: { place: 0, at: 0 } })),
     silence: (node, { from, until }) =>
       add(until, (run) => runJob("silenced", { ...run, node, from, until: until + 1 })),
     request: (at) =>

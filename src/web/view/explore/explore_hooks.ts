@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { type JobInput, type JobName, runJob } from "../../engine/client.ts";
+import type { RunInput } from "../../engine/protocol.ts";
 import { type Moment, momentOf } from "../../model/explore/moment.ts";
 import type { Timeline } from "../../model/explore/timeline.ts";
 import { describeJobError, jobKey } from "../../model/session/jobs.ts";
@@ -14,18 +15,19 @@ const DEBOUNCE_MS = 150;
 
 /**
  * Runs a job once its input has been unchanged for DEBOUNCE_MS. Until it ends, returns the previous
- * result, but not the previous error. It is never cancelled, since a new thread for each step would
- * cost more than it saves.
+ * result for the same run, but not the previous error. It is never cancelled, since a new thread
+ * for each step would cost more than it saves.
  */
-export function useDebouncedJob<N extends JobName>(name: N, input: JobInput<N> | null) {
-  const run = () => runJob(name, input as JobInput<N>);
+export function useDebouncedJob<N extends JobName>(
+  name: N,
+  input: (JobInput<N> & RunInput) | null,
+) {
+  const runKey = JSON.stringify({ ...input?.subject, after: null });
+  const run = async () => ({ runKey, result: await runJob(name, input as JobInput<N>) });
   const job = input === null ? null : { key: jobKey(name, input), delayMs: DEBOUNCE_MS, run };
-  const { latest, error, isPending } = useJob(job);
-  return {
-    result: error ? null : latest,
-    error: describeJobError(error),
-    isFresh: job !== null && !isPending,
-  };
+  const { latest, error } = useJob(job);
+  const result = error === null && latest?.runKey === runKey ? latest.result : null;
+  return { result, error: describeJobError(error) };
 }
 
 /** The selected event, and a function that selects another. A run opens at step `first`. */

@@ -25,7 +25,7 @@ interface StoryProps extends RunProps, CutProps {
 export function StoryView(props: StoryProps) {
   const { slider, cuts, editor, isStale, place, ...run } = props;
   const { timeline, lab, tick } = run;
-  const { story, error, isFresh } = useStory(run);
+  const { story, error } = useStory(run);
   const [chosen, setChosen] = useStateOf<number>(timeline);
   const planned = cuts?.planned ?? [];
   const events = story?.events ?? [];
@@ -80,7 +80,7 @@ export function StoryView(props: StoryProps) {
           <Player
             {...{ hasBefore, hasNext, tick, at, texts, go }}
             isHeld={isStale || chosen !== null}
-            isWaiting={story === null || !isFresh}
+            isWaiting={story === null}
             onRestart={() => run.goTo(0)}
           />
         </div>
@@ -108,17 +108,14 @@ export function StoryView(props: StoryProps) {
 }
 
 /** Loads the events around the selected step. `story` is null until they arrive. */
-function useStory({ subject, tick, timeline: { tracks } }: RunProps) {
+function useStory({ subject, tick }: RunProps) {
   const [from, setFrom] = useState(0);
-  const { result, error, isFresh } = useDebouncedJob("story", { subject, from });
-  // Until the engine has answered, `result` may be from a scenario with more or fewer nodes.
-  const nodes = new Set(result?.logs.map(({ node }) => node)).size;
-  const matchesRun = result !== null && nodes === tracks.length;
-  const isLoaded = matchesRun && tick >= result.from && tick < result.until;
+  const { result, error } = useDebouncedJob("story", { subject, from });
+  const isLoaded = result !== null && tick >= result.from && tick < result.until;
   useEffect(() => {
-    if (!matchesRun || isLoaded) return;
+    if (result === null || isLoaded) return;
     const size = result.until - result.from;
     setFrom(tick >= result.until ? tick : Math.max(0, tick - size + 1));
-  }, [result, matchesRun, isLoaded]);
-  return { story: isLoaded ? result : null, error, isFresh };
+  }, [result, isLoaded]);
+  return { story: isLoaded ? result : null, error };
 }
