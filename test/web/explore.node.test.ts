@@ -6,7 +6,7 @@ import { windowOf } from "../../src/labs/trace/window.ts";
 import { diagram as drawn } from "../../src/report/runs/diagram.ts";
 import { testRows } from "../support/deep.ts";
 import { violations } from "./axe.ts";
-import { advancePlayback, copiedBy, countLongTimers, settled } from "./page_clock.ts";
+import { advancePlayback, copiedBy, countLongTimers, recordTexts, settled } from "./page_clock.ts";
 import { context, ORACLE, open as openPage } from "./pages.ts";
 
 async function open(fragment: string): Promise<Page> {
@@ -731,4 +731,46 @@ test("the run and tick survive Docs, typing in Verify, and a reload on another t
 test("a link to an edited run shows its fields", async () => {
   const page = await open("#explore?lab=raft&seed=7&nodes=3&rounds=300&proposals=1");
   expect(await page.getByLabel("seed", { exact: true }).inputValue()).toBe("7");
+});
+
+test("a new run is never shown with the old run's cards", async () => {
+  const page = await open("#explore?lab=zab&scenario=A");
+  const cards = await page.locator(".episodes").textContent();
+  const shown = await recordTexts(page, ".explore:not(.loading):has(.flags) .run");
+  await page.getByLabel("Scenario").selectOption("D");
+  await settled(page);
+  const ofNewRun = (await shown()).filter((text) => text.includes("--nodes 1 "));
+  expect(ofNewRun).not.toEqual([]);
+  expect(ofNewRun.filter((text) => text.includes(cards))).toEqual([]);
+});
+
+const KV_CUT =
+  "#explore?lab=kv&seed=42&ops=200&keys=16&workload=partition&cut=1,2&cut_from=50&cut_until=100";
+
+test("kv's only cut ends for all replicas, and can be removed to make another", async () => {
+  const page = await open(`${KV_CUT}&tick=70`);
+  const replica = page.locator(".stage").getByRole("button", { name: /^replica 1, / });
+  await replica.press("Enter");
+  await page.getByRole("button", { name: "Plug in all replicas" }).click();
+  await page.waitForURL(/cut_until=70/);
+  await settled(page);
+  await replica.press("Enter");
+  await page.getByRole("button", { name: "Unplug it" }).click();
+  await page.getByRole("button", { name: "Remove that cut" }).click();
+  await page.waitForURL(/keys=16&(workload=default&)?tick=70$/);
+});
+
+test("Copy link stays below the form, and a phone shows kv's whole log entries", async () => {
+  const page = await open(`${KV_CUT}&tick=70`);
+  await page.setViewportSize({ width: 1150, height: 844 });
+  const form = await page.locator("form").boundingBox();
+  const button = await page.getByRole("button", { name: "Copy link" }).boundingBox();
+  expect(button.y).toBeGreaterThan(form.y + form.height);
+  await page.setViewportSize({ width: 390, height: 844 });
+  await settled(page);
+  const hiddenPixels = await page
+    .locator(".logs .entry")
+    .evaluateAll((all) => all.map((entry) => entry.scrollHeight - entry.clientHeight));
+  // A glyph's box may reach a pixel beyond its line.
+  expect(Math.max(...hiddenPixels)).toBeLessThanOrEqual(1);
 });

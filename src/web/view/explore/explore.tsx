@@ -121,6 +121,9 @@ function RunPanels(props: RunPanelsProps) {
           <Overview {...run} planned={cuts?.planned ?? []} />
         </section>
         <div class="beside">
+          <div class="share">
+            <CopyLink />
+          </div>
           <EpisodeList
             {...run}
             goTo={(step) => {
@@ -130,9 +133,6 @@ function RunPanels(props: RunPanelsProps) {
               document.querySelector(".run .stage")?.scrollIntoView({ block: "nearest", behavior });
             }}
           />
-          <div class="share">
-            <CopyLink />
-          </div>
         </div>
         <div class="further">
           <Diagram {...run} />
