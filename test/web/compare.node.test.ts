@@ -574,3 +574,21 @@ test("copied text names every failing file of two folders, and no layout that wa
   await page.getByText("Can't compare").waitFor();
   expect(await textOf(page.locator(".pair summary"))).toMatch(/^\s*Options$/);
 });
+
+test("the rows of two folders of a lab's dumps name their files", async () => {
+  const page = await openCompare();
+  const A = published(zab, "A");
+  const wrong = dumpWith(A, { bug: "counter-from-zero", variant: 0 });
+  await dropFiles(page, { "rust/zab-A.bin": dumpWith(A), "go/zab-A.bin": wrong });
+  await page.getByRole("cell", { name: /^zab-A.bin first differs at byte 29/ }).waitFor();
+});
+
+test("a layout's editor closes when the layout is set aside", async () => {
+  const page = await openCompare();
+  await dropFiles(page, { "a.bin": RIGHT, "b.bin": WRONG });
+  await page.getByRole("button", { name: "Write a layout" }).click();
+  await page.getByRole("button", { name: "Close layout.ksy" }).waitFor();
+  await dropFiles(page, { "a.txt": bytes("one\n"), "b.txt": bytes("two\n") });
+  await page.getByText("Set aside").waitFor();
+  await page.getByRole("button", { name: "Edit layout.ksy" }).waitFor();
+});

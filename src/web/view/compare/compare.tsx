@@ -1,4 +1,4 @@
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { joinList } from "../../../base/text/lists.ts";
 import type { InputFile } from "../../engine/protocol.ts";
 import type { Sources } from "../../model/compare/compare_inputs.ts";
@@ -20,6 +20,9 @@ import { useCompare } from "./use_compare.ts";
 export function CompareView() {
   const { sources, choices, comparison: derived, layoutError, act } = useCompare();
   const [edited, onEdit] = useState<string | null>(null);
+  useEffect(() => {
+    if (derived.areLayoutsSetAside) onEdit(null);
+  }, [derived.areLayoutsSetAside]);
   const comparison = useFieldNamesWhileEditing({ sources, choices }, derived, edited !== null);
   const { layouts, options, replaced } = choices;
   const { compared, error = null, percent = null } = comparison;
