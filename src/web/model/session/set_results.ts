@@ -22,9 +22,12 @@ interface DerivedSet {
   readonly results: SetResults | null;
   /** Whether it takes the results to know which file is open. */
   readonly isPending?: boolean;
-  /** Why the event log that should be open isn't. */
+  /** Why the set, or the event log that should be open, isn't shown. */
   readonly notice?: string | null;
 }
+
+const LOST_SET =
+  "This page no longer has the other files that came with this one. Drop them again.";
 
 /** Derives a set's results. `subject` is the session's run; null while that is unfinished. */
 export function deriveSet(
@@ -34,7 +37,7 @@ export function deriveSet(
   need: Need,
 ): DerivedSet {
   const set = submission?.set;
-  if (!set) return { submission, results: null };
+  if (!set) return { submission, results: null, notice: submission?.setId ? LOST_SET : null };
   if (!followsRun(set, run))
     return { submission, results: set.recognised && { dumps: set.recognised, checkedAs: null } };
   const inOneRun = { ...submission, beside: null };
