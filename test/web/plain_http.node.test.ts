@@ -6,6 +6,7 @@ import { scenarioById } from "../../src/labs/define.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import { dumpWith } from "../support/bugs.ts";
 import { ORACLE } from "./pages.ts";
+import { watchForStrayValues } from "./stray_values.ts";
 
 /** Opens the web UI under `host`, in a browser of its own. `urls` collects what it loads. */
 async function openUnder(host: string) {
@@ -15,6 +16,7 @@ async function openUnder(host: string) {
   const browser = await chromium.launch({ ...options, args: [...options.args, ...rules] });
   onTestFinished(() => browser.close());
   const page = await browser.newPage();
+  await watchForStrayValues(page.context());
   const urls: string[] = [];
   page.context().on("request", (request) => urls.push(request.url()));
   page.setDefaultTimeout(60_000);

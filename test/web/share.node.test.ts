@@ -13,6 +13,7 @@ import { testRows } from "../support/deep.ts";
 import { overflowsWindow } from "./axe.ts";
 import { copiedBy, paste, settled } from "./page_clock.ts";
 import { context, ORACLE, open, openUrl } from "./pages.ts";
+import { watchForStrayValues } from "./stray_values.ts";
 
 /** Links and saved reports show everybody the same result. */
 
@@ -81,6 +82,7 @@ testRows<[string, string, () => Promise<Files>, string]>(1, [
     // A fresh profile, which has no stored dumps.
     const others = await context.browser()?.newContext({ viewport: { width: 390, height: 844 } });
     if (others === undefined) throw new Error("there is no browser");
+    await watchForStrayValues(others);
     const other = await openPage({ context: others }, link);
     await expect.poll(() => verdict(other.page)).toContain(said);
     await other.page.getByText(holds).waitFor();
