@@ -68,14 +68,22 @@ test("an unrecognised hash needs only its scenario", async () => {
   await page.locator(".verdict", { hasText: "byte 17" }).waitFor();
 });
 
-test("the command for an unrecognised hash may come with that hash, but no other", {
-  tags: "deep",
-}, async () => {
-  const sha256 = hash("sha256", unfinishedDump(A, 4, 2));
-  const page = await open(`#verify?sha256=${sha256}`);
+test("flags may follow a hash after any pause, because its box stays", async () => {
+  const own = zab.scenario(new Map([...A.query, ["proposals", "4"]]));
+  const page = await open();
+  await fieldOf(page).fill(hash("sha256", dumpWith(own)));
+  await page.locator(".question").waitFor();
+  await page.keyboard.type(`\n${own.flags}`);
+  await page.locator(".verdict.match").waitFor();
+  expect(await fieldOf(page).inputValue()).toContain(own.flags);
+});
+
+test("the flags box takes a hash, and keeps its command and the focus", async () => {
+  const page = await open("#verify?lab=zab&scenario=D");
   const field = page.getByLabel("Paste your program's flags");
   await field.fill(TRANSCRIPT);
-  await page.locator(".run-status .error").waitFor();
-  await field.fill(TRANSCRIPT.replace(WRONG, sha256));
-  await page.locator(".verdict", { hasText: "byte 17" }).waitFor();
+  await page.locator(".verdict", { hasText: "byte 29" }).waitFor();
+  expect(await page.locator("textarea:focus").inputValue()).toBe(`$ ./mine ${A.flags}`);
+  await page.keyboard.insertText(`\n${CORRECT}`);
+  await page.locator(".verdict.match").waitFor();
 });

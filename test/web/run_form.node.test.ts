@@ -96,3 +96,17 @@ test("a screen reader hears only the result of the finished text", async () => {
   expect(heard).toEqual([expect.stringMatching(/^Match\./)]);
   expect(await page.getByRole("alert").count()).toBe(0);
 });
+
+test("the field for the last tick always shows the tick that applies", async () => {
+  const page = await open("#verify?lab=zab&scenario=A");
+  const [after, flags] = [field(page, "after tick"), page.getByLabel("Paste your program's flags")];
+  await after.fill("9");
+  for (const [text, tick] of [
+    [`${A.flags} --dump-after 50`, "50"],
+    [A.flags, "9"],
+  ]) {
+    await flags.fill(text);
+    await page.locator(".expected-hash", { hasText: `after tick ${tick}` }).waitFor();
+    expect([await after.inputValue(), await after.isEnabled()]).toEqual([tick, tick === "9"]);
+  }
+});

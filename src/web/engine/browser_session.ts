@@ -57,7 +57,7 @@ function writeEntry({ fragment, state }: Entry, how: "push" | "replace"): void {
   } catch {
     // The text exceeds the browser's limit for a history entry.
     const draft = state?.draft ? draftOfSelection(state.draft.lab, null) : null;
-    write({ ...state, text: "", draft });
+    write({ ...state, text: "", draft, verify: null });
   }
 }
 

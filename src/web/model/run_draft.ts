@@ -9,10 +9,12 @@ export interface RunDraft {
   readonly lab: string;
   /** The selected scenario, or the text of the parameter fields; null if nothing is selected. */
   readonly selected: Subject | null;
-  /** The typed flags. Unless they are blank, they replace the selection. */
+  /** The typed flags. Unless they are blank, they replace the selected scenario or parameters. */
   readonly flags: string;
   /** Placeholders by parameter name, from the submission that the fields started from. */
   readonly hints?: Readonly<Record<string, string>>;
+  /** What the form held for the labs that were selected earlier, by their ids. */
+  readonly earlier?: Readonly<Record<string, RunDraft>>;
 }
 
 /** A draft's run, or else the reason why it has none. The engine checks the values later. */
@@ -48,7 +50,8 @@ export function parseDraft(draft: RunDraft, lab: LabSummary): ParsedDraft {
   const { selected, flags } = draft;
   if (hasFlags(draft)) {
     const { subject, errors } = parseSubject(flags, lab);
-    if (subject !== null) return requireParameters(subject, lab, "flag");
+    const after = subject?.after ?? (selected && trimFields(selected).after);
+    if (subject !== null) return requireParameters({ ...subject, after }, lab, "flag");
     return { error: { items: errors.map((detail) => ({ detail })) } };
   }
   if (selected === null) return { missing: "Choose a scenario, or enter your flags." };

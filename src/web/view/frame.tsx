@@ -21,14 +21,14 @@ export function Frame({
   tab: Tab;
   /** The state that carries over when the user switches tabs. */
   sharedState: Partial<PageState>;
-  /** The URL of the last submission, which the Verify link reopens. By default it opens the home page. */
-  checked?: string | false | undefined;
+  /** The URL that the Verify link reopens. By default it opens the home page. */
+  checked?: string | undefined;
   theme: ComponentChildren;
   children: ComponentChildren;
 }) {
   const addressOf = (targetTab: Tab): string => {
     if (targetTab === "api") return MANUAL;
-    if (targetTab === "verify") return checked || fragmentOf();
+    if (targetTab === "verify") return checked ?? fragmentOf();
     return fragmentOf({ tab: targetTab, ...sharedState });
   };
   return (

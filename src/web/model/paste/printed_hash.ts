@@ -15,11 +15,13 @@ const MAX_CHARACTERS = 8_192;
 /** Matches a line that may introduce a test's expected value, rather than a program's output. */
 const LABEL = /:$|(?:^|\s)(?:want|expected)(?:\s|$)/i;
 
-/** Matches a typed command: it follows a prompt, starts with a path, or runs a hash tool. */
-const TYPED_COMMAND = /^\.{0,2}[/\\]|^(?:\S+ ){0,3}\S*[$%>❯] |^[#➜λ] |\bsha(?:256)?sum\b|\bdgst\b/;
+const PROMPTED_COMMAND = /^(?:\S+ ){0,3}\S*[$%>❯] |^[#➜λ] /;
+/** Matches a command without a prompt: it starts with a path, or runs a hash tool. */
+const PLAIN_COMMAND = /^\.{0,2}[/\\]|\bsha(?:256)?sum\b|\bdgst\b/;
+const isTypedCommand = (line: string) => PROMPTED_COMMAND.test(line) || PLAIN_COMMAND.test(line);
 
 /**
- * Finds a hash that stands alone, or below its command. Returns null if Assay would have to pick:
+ * Finds a hash that stands alone, or with its command. Returns null if Assay would have to pick:
  * the text has other hashes, several commands, or words that may say whose hash this is.
  */
 export function findPrintedHash(
@@ -39,7 +41,10 @@ export function findPrintedHash(
 
   const above = index < 0 ? lines : lines.slice(0, index);
   const commands = above.filter((line) => runFlags.find(line) !== null);
-  const command = commands.at(-1) ?? null;
+  // The user may add flags below a hash. After a prompt, they belong to the next run instead.
+  const [, below = "", more] = index === 0 ? lines : [];
+  const isAdded = !more && runFlags.find(below) !== null && !PROMPTED_COMMAND.test(below);
+  const command = isAdded ? below : (commands.at(-1) ?? null);
   if (commands.length > 1 && command !== above.at(-1)) return null;
   if (sha256 === ofTool) return { sha256, command };
   const isLabelled =
@@ -49,6 +54,6 @@ export function findPrintedHash(
     (logged?.lines.length ?? 1) > 1;
   const isAlone =
     logged !== undefined &&
-    lines.every((line, i) => i === index || isBarePrompt(line) || TYPED_COMMAND.test(line));
+    lines.every((line, i) => i === index || isBarePrompt(line) || isTypedCommand(line));
   return !isLabelled && (command !== null || isAlone) ? { sha256, command } : null;
 }

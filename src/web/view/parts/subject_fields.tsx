@@ -11,7 +11,7 @@ interface FieldsProps {
   /** Whether the user can choose a step before the end of the run. */
   readonly hasAfter?: boolean;
   readonly hints?: RunDraft["hints"];
-  readonly isDisabled?: boolean;
+  isDisabled?(name: string): boolean;
   /** Called for every keystroke. */
   onInput(edit: FieldEdit): void;
   /** Called when the user has finished an edit. */
@@ -27,7 +27,7 @@ export function SubjectFields(props: FieldsProps) {
     return {
       id: `field-${name}`,
       value: value ?? "",
-      disabled: isDisabled,
+      disabled: isDisabled?.(name),
       "aria-invalid": isInvalid,
       "aria-describedby": isInvalid ? RUN_STATUS_ID : undefined,
       onInput: (event: Event) => onInput(editOf(event)),

@@ -36,11 +36,11 @@ export function RunChoice({ form }: { form: RunForm }) {
       {selected !== null && form.selectedLab !== null && (
         <SubjectFields
           lab={form.selectedLab}
-          subject={selected}
-          errors={isTyped ? [] : errors}
+          subject={{ ...selected, after: form.afterInFlags ?? selected.after }}
+          errors={errors.filter(({ parameter }) => !isTyped || parameter === "after")}
           hasAfter={form.isStated}
           hints={draft.hints}
-          isDisabled={isTyped}
+          isDisabled={(name) => (name === "after" ? form.afterInFlags !== null : isTyped)}
           onInput={(edit) => dispatch({ type: "form/field", ...edit })}
         />
       )}

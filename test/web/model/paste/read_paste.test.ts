@@ -59,6 +59,14 @@ test.each([
   expect(kind).toBe("hash");
 });
 
+test.each([
+  [FLAGS, FLAGS],
+  [`go run . ${FLAGS}`, `go run . ${FLAGS}`],
+  [`$ ${COMMAND}`, null],
+])("flags below a hash belong to it, unless they follow a prompt: %s", (below, command) => {
+  expect(parse(`${HASH}\n${below}`)).toEqual({ kind: "hash", sha256: HASH, command });
+});
+
 const hashesOf = (text: string) => parse(text).hashes?.map(({ sha256 }) => sha256);
 
 test.each([
