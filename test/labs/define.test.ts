@@ -1,14 +1,11 @@
 import { describe, expect, test } from "vitest";
-import { ENDPOINTS } from "../../src/api/routes/index.ts";
 import { magicOf } from "../../src/dumps/layout/layout.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { u32 } from "../../src/labs/parts/parameter_types.ts";
-import { RESERVED_PARAMETERS } from "../../src/labs/parts/reserved.ts";
 import type { Suite } from "../../src/labs/parts/suite.ts";
 import { EMPTY_SUITE_DATA, suitesOf } from "../../src/labs/parts/suite_data.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
-import { PAGE_PARAMETERS } from "../../src/report/links/page_url.ts";
 import { findLabIssues } from "../support/lab_issues.ts";
 
 const [lab] = LABS;
@@ -56,7 +53,7 @@ describe("a lab is rejected", () => {
     [
       "with the name of an endpoint's parameter",
       { parameters: { ...lab.parameters, stride: parameter } },
-      "parameter stride has a name reserved for the API, the web UI or the command line",
+      "parameter stride has a name reserved for the API or the web UI",
     ],
     [
       "with an invalid example for a parameter",
@@ -140,10 +137,4 @@ describe("a lab is rejected", () => {
     const issues = findLabIssues({ ...lab, ...change });
     expect(issues.join("\n")).toContain(words);
   });
-});
-
-test("the parameter names of the endpoints and the web UI are reserved", () => {
-  const own = ENDPOINTS.flatMap(({ query }) => Object.keys(query));
-  const taken = [...own, ...PAGE_PARAMETERS, "scenario", "after"];
-  expect(taken.filter((name) => !RESERVED_PARAMETERS.has(name))).toEqual([]);
 });

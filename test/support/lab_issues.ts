@@ -1,16 +1,25 @@
+import { ENDPOINTS } from "../../src/api/routes/index.ts";
 import { instantiateScenario, offeredScenarios } from "../../src/labs/define.ts";
 import type { Lab, Scope } from "../../src/labs/lab.ts";
 import type { Bug } from "../../src/labs/parts/bug.ts";
 import { type EventKind, SHARED_EVENT_KINDS } from "../../src/labs/parts/events.ts";
 import type { ParameterDeclarations } from "../../src/labs/parts/parameter_types.ts";
-import { CONTRACT_FLAGS, RESERVED_PARAMETERS } from "../../src/labs/parts/reserved.ts";
+import { CONTRACT_FLAGS } from "../../src/labs/parts/reserved.ts";
 import type { Suite } from "../../src/labs/parts/suite.ts";
 import { UNGENERATED_SUITE } from "../../src/labs/parts/suite_data.ts";
+import { PAGE_PARAMETERS } from "../../src/report/links/page_url.ts";
 import { checkLayout } from "./check_layout.ts";
 
 const NAME = /^[a-z][a-z0-9_]*$/;
 const HASH = /^[0-9a-f]{64}$/;
 const ID = /^[a-z][a-z0-9-]*$/;
+/** The command line's options are checked in options.node.test.ts, because they need Node. */
+const RESERVED_PARAMETERS = new Set([
+  ...ENDPOINTS.flatMap(({ query }) => Object.keys(query)),
+  ...PAGE_PARAMETERS,
+  "scenario",
+  "after",
+]);
 
 /** Checks what the types can't about a lab's declarations. Returns one message per issue. */
 export function findLabIssues(lab: Lab): string[] {
@@ -71,9 +80,7 @@ function findParameterIssues(declaration: ParameterDeclarations): string[] {
       );
     }
     if (RESERVED_PARAMETERS.has(name)) {
-      parameterIssues.push(
-        `parameter ${name} has a name reserved for the API, the web UI or the command line`,
-      );
+      parameterIssues.push(`parameter ${name} has a name reserved for the API or the web UI`);
     }
     if (!/^--[a-z][a-z0-9-]*$/.test(flag)) {
       parameterIssues.push(

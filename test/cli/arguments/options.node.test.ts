@@ -12,7 +12,7 @@ import {
 } from "../../../src/cli/arguments/options.ts";
 import { UsageError } from "../../../src/cli/arguments/usage.ts";
 import { checkOutputs } from "../../../src/cli/output/output.ts";
-import { RESERVED_PARAMETERS } from "../../../src/labs/parts/reserved.ts";
+import { LABS } from "../../../src/labs/index.ts";
 
 const TAKES = ["lab", "scenario", "jobs", "timeout", "seed", "format", "output", "color"] as const;
 const read = (line: string, positionals = 0) =>
@@ -192,9 +192,10 @@ describe("the scenario of a command line", () => {
   });
 });
 
-test("every option name is reserved, so that no lab parameter can clash with it", () => {
+test("no lab parameter has the name of an option", () => {
   // Only `random` has a --seed option, and it takes no lab parameters.
   const taken = OPTION_NAMES.filter((name) => name !== "seed");
   const names = taken.map((name) => name.replaceAll("-", "_"));
-  expect(names.filter((name) => !RESERVED_PARAMETERS.has(name))).toEqual([]);
+  const parameters = LABS.flatMap((lab) => Object.keys(lab.parameters));
+  expect(parameters.filter((name) => names.includes(name))).toEqual([]);
 });

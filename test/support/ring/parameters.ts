@@ -12,8 +12,8 @@ import {
 
 /**
  * Declare each parameter once, with its type, flag, description, example and default. A networked
- * cluster takes its parameters from cluster_parameters.ts. reserved.ts lists the names that
- * endpoints and options already use. Put any limit that is stricter than the specification in
+ * cluster takes its parameters from cluster_parameters.ts. Don't use the name of an endpoint's
+ * parameter or of a command's option. Put any limit that is stricter than the specification in
  * src/base/limits.ts.
  */
 
