@@ -33,7 +33,8 @@ describe("the trace of a run", () => {
         expect(lines.map(({ step }) => step)).toEqual(
           Array.from({ length: 34 }, (_, i) => 100 + 3 * i),
         );
-        for (const line of lines) traceLineSchema(findLab(id)).parse(line);
+        const schema = traceLineSchema(findLab(id));
+        for (const line of lines) schema.parse(line);
       }
     },
   );

@@ -7,18 +7,12 @@ const u32 = z.int().min(0).max(0xffff_ffff);
 const tick = u32.describe("The tick or operation, counting from 0");
 const node = u32;
 
-const schemas = new WeakMap<Lab, z.ZodType>();
-
 export function eventLineSchema(lab: Lab): z.ZodType {
-  const known = schemas.get(lab);
-  if (known !== undefined) return known;
   const labEventSchemas = ownEventSchemas(lab, tick, node);
   const timer = z.strictObject({ kind: z.literal("timer"), tick, node, timer: z.string() });
-  const schema = z
+  return z
     .union([...(lab.messages ?? []).map(messageSchema), timer, ...labEventSchemas])
     .meta({ id: `EventLine_${lab.id}` });
-  schemas.set(lab, schema);
-  return schema;
 }
 
 function messageSchema({ name, contents }: MessageForm): z.ZodType {

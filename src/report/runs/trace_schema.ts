@@ -90,17 +90,7 @@ function eventDocument(event: RunEvent): z.infer<typeof eventSchema> {
   return isMessage(event) ? { ...event, contents: { ...event.contents } } : event;
 }
 
-const traceLineSchemas = new WeakMap<Lab, z.ZodType>();
-
 export function traceLineSchema(lab: Lab): z.ZodType {
-  const known = traceLineSchemas.get(lab);
-  if (known !== undefined) return known;
-  const schema = buildTraceLineSchema(lab);
-  traceLineSchemas.set(lab, schema);
-  return schema;
-}
-
-function buildTraceLineSchema(lab: Lab): z.ZodType {
   const {
     id,
     scope: { columns, hidden = [], row_name },

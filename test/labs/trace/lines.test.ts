@@ -67,9 +67,10 @@ describe("a trace", () => {
   test.each(LABS.map((lab) => [lab.id, lab] as const))("of %s fits its schema", (_, lab) => {
     const range = { from: 0, until: 200, stride: 1 };
     const scenario = published(lab, "A");
+    const schema = traceLineSchema(lab);
     for (const events of [true, false]) {
       for (const line of traceOf(scenario, range, { changes: false, events })) {
-        traceLineSchema(lab).parse(JSON.parse(traceLineAsJson(lab, line)));
+        schema.parse(JSON.parse(traceLineAsJson(lab, line)));
       }
     }
   });

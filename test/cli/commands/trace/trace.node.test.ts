@@ -30,7 +30,8 @@ describe("assay trace", () => {
     expect(code).toBe(0);
     const lines = stdout.trimEnd().split("\n");
     expect(lines).toHaveLength(60);
-    for (const line of lines) traceLineSchema(findLab("kv")).parse(JSON.parse(line));
+    const schema = traceLineSchema(findLab("kv"));
+    for (const line of lines) schema.parse(JSON.parse(line));
   });
 
   test("prints values that no dump contains with --fields all", async () => {
