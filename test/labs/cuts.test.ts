@@ -239,18 +239,21 @@ describe("an added cut", () => {
     expect(cutsIn(split)).toMatchObject([{ from: 9, until: 20, nodes: [0, 3], words }]);
   });
 
-  test("replaces the cut in kv, or extends it if both last equally long", () => {
+  test("extends the cut in kv if both last equally long", () => {
     const first = scenarioOf("kv", "seed=1&ops=40&keys=4&workload=default");
-    const oneCut = silenced(first, { ...cut, from: 10, until: 20 });
+    const cutOff = (scenario: Scenario, node: number): Scenario =>
+      edited(
+        scenario,
+        planOf(scenario).switched(scenario, { node, other: null, at: 10, isCut: true }),
+      );
+    const oneCut = cutOff(first, 2);
     expect(oneCut.flags).toBe(
-      "--seed 1 --ops 40 --keys 4 --scenario partition --cut 2 --cut-from 10 --cut-until 20",
+      "--seed 1 --ops 40 --keys 4 --scenario partition --cut 2 --cut-from 10 --cut-until 40",
     );
-    const twoCuts = silenced(oneCut, { ...cut, node: 0, from: 10, until: 20 });
+    const twoCuts = cutOff(oneCut, 0);
     expect(cutsIn(twoCuts)).toMatchObject([
-      { from: 10, until: 20, nodes: [0, 2], words: "replicas 0 and 2 are cut off" },
+      { from: 10, until: 40, nodes: [0, 2], words: "replicas 0 and 2 are cut off" },
     ]);
-    const replaced = silenced(twoCuts, { ...cut, node: 4, from: 10, until: 21 });
-    expect(cutsIn(replaced).map(({ nodes }) => nodes)).toEqual([[4]]);
-    expect(ended(replaced, 0).flags).toBe(first.flags);
+    expect(ended(twoCuts, 0).flags).toBe(first.flags);
   });
 });

@@ -2,13 +2,7 @@ import { Problem } from "../../base/errors.ts";
 import { describeStepRange, nounWithIds } from "../../base/text/lists.ts";
 import { capitalise } from "../../base/text/sentences.ts";
 import { linksOf } from "../cluster/cuts.ts";
-import type {
-  CutPlan,
-  CutScenario,
-  EditedScenario,
-  NewCut,
-  PlannedCut,
-} from "../parts/cut_plan.ts";
+import type { CutPlan, CutScenario, EditedScenario, PlannedCut } from "../parts/cut_plan.ts";
 import type { Values } from "../parts/parameter_types.ts";
 import { type declaration, REPLICAS, resolve } from "./parameters.ts";
 
@@ -36,10 +30,6 @@ export const cuts: CutPlan = {
     return [{ from, until, nodes: ids, links, unplugged: ids, words }];
   },
 
-  silenced(scenario, added) {
-    return withCut(scenario, addToCut(cutIn(scenario), added));
-  },
-
   switched(scenario, change) {
     const before = cutIn(scenario);
     const { at } = change;
@@ -47,11 +37,11 @@ export const cuts: CutPlan = {
     if ("side" in change || ("isCut" in change && change.isCut)) {
       const time = { from: at, until: scenario.steps };
       const [planned] = cuts.cutsIn(scenario);
-      if (planned !== undefined && !isSameTime(before, time)) throw secondCutProblem(planned);
-      return withCut(
-        scenario,
-        side.reduce((cut: ReplicaCut | null, node) => addToCut(cut, { node, ...time }), before),
-      );
+      const isSameTime = before?.from === time.from && before.until === time.until;
+      if (planned !== undefined && !isSameTime) throw secondCutProblem(planned);
+      if (side.length === 0) return withCut(scenario, before);
+      const ids = new Set([...(isSameTime ? before.ids : []), ...side]);
+      return withCut(scenario, { ids: [...ids].sort((a, b) => a - b), ...time });
     }
     return withCut(
       scenario,
@@ -78,17 +68,6 @@ function cutIn({ values }: CutScenario): ReplicaCut | null {
   const { cut, cut_from, cut_until } = resolve(values as Values<typeof declaration>);
   if (cut === undefined || cut_from === undefined || cut_until === undefined) return null;
   return { ids: cut.map(({ id }) => id).sort((a, b) => a - b), from: cut_from, until: cut_until };
-}
-
-type Time = Pick<NewCut, "from" | "until">;
-
-function isSameTime(before: ReplicaCut | null, { from, until }: Time): before is ReplicaCut {
-  return before?.from === from && before.until === until;
-}
-
-function addToCut(before: ReplicaCut | null, { node, ...time }: NewCut): ReplicaCut {
-  const ids = new Set([...(isSameTime(before, time) ? before.ids : []), node]);
-  return { ids: [...ids].sort((a, b) => a - b), from: time.from, until: time.until };
 }
 
 function secondCutProblem({ words, from, until }: PlannedCut): Problem {

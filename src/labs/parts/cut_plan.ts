@@ -64,15 +64,15 @@ export interface EditedScenario {
 /** Reads and edits the cuts in a lab's scenarios. */
 export interface CutPlan {
   /**
-   * What can be cut. With `nodes`, a scenario has only one cut: a new cut replaces it, or is merged
-   * into it if both cover the same steps.
+   * What can be cut. With `nodes`, a scenario has only one cut, and a new one must cover the same
+   * steps.
    */
   readonly of: "links" | "nodes";
   /** The parameters that only configure cuts. */
   readonly parameters: readonly string[];
   /** Lists the scenario's cuts, sorted by start. */
   cutsIn(scenario: CutScenario): readonly PlannedCut[];
-  /** Drops all messages to the node. A plan `of` nodes drops those from it too. */
-  silenced(scenario: CutScenario, added: NewCut): EditedScenario;
+  /** Drops all messages to the node. Only a plan `of` links can do this. */
+  silenced?(scenario: CutScenario, added: NewCut): EditedScenario;
   switched(scenario: CutScenario, change: CutSwitch): EditedScenario;
 }

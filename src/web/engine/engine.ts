@@ -216,7 +216,7 @@ export const HANDLERS = {
   async silenced({ subject, unplugged, ...added }: CutsInput & NewCut) {
     const scenario = await scenarioOfSubject(subject);
     const { cuts } = scenario.lab;
-    return validateRecut(scenario, cuts?.silenced({ ...scenario, unplugged }, added));
+    return validateRecut(scenario, cuts?.silenced?.({ ...scenario, unplugged }, added));
   },
 
   /** Disconnects or reconnects a node or link. */
