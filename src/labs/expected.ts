@@ -50,6 +50,20 @@ export function* runScenario(scenario: Scenario, options?: RunOptions): Work<Run
   }
 }
 
+/** Starts a run for `use`, and releases it when that work ends, fails or is cancelled. */
+export function* withRun<T>(
+  scenario: Scenario,
+  use: (run: Run) => Work<T>,
+  options?: RunOptions,
+): Work<T> {
+  const run = scenario.start(options);
+  try {
+    return yield* use(run);
+  } finally {
+    run.release?.();
+  }
+}
+
 /** Counts the steps to simulate: the whole run, or up to and including step `after`. */
 function countSteps({ after }: Scenario, { steps }: Run): number {
   return after === null ? steps : after + 1;
@@ -61,15 +75,12 @@ export function runScenarioSync(scenario: Scenario, options?: RunOptions): Run {
 }
 
 /** Computes a scenario's expected dump. Throws a WorkLimitError if the run exceeds a limit. */
-export function* simulateInSlices(scenario: Scenario): Work<Uint8Array> {
-  const run = scenario.start();
-  try {
+export function simulateInSlices(scenario: Scenario): Work<Uint8Array> {
+  return withRun(scenario, function* (run) {
     yield* advance(run, countSteps(scenario, run));
     yield;
     return run.lastDump === undefined ? run.dump() : yield* run.lastDump();
-  } finally {
-    run.release?.();
-  }
+  });
 }
 
 /** Like {@link simulateInSlices}, but never yields. */

@@ -1,6 +1,6 @@
 import { runInSlices } from "../../base/run_context.ts";
-import { advance } from "../../labs/expected.ts";
-import type { Run, Scenario, ScopeValue } from "../../labs/lab.ts";
+import { advance, withRun } from "../../labs/expected.ts";
+import type { Scenario, ScopeValue } from "../../labs/lab.ts";
 import type { FoundationDefect } from "../../labs/parts/events.ts";
 import { tracedRows } from "../../labs/trace/lines.ts";
 import { type Feed, runComparator } from "../digests/feed.ts";
@@ -144,12 +144,9 @@ function wrongTimer(difference: EventDifference): WrongTimer | null {
 }
 
 /** The state before a step; for a step after the end, the final state. */
-export function* stateBefore(scenario: Scenario, step: number) {
-  const run: Run = scenario.start();
-  try {
+export function stateBefore(scenario: Scenario, step: number) {
+  return withRun(scenario, function* (run) {
     yield* advance(run, Math.min(step, run.steps));
     return tracedRows(run, "all");
-  } finally {
-    run.release?.();
-  }
+  });
 }

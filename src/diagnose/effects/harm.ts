@@ -2,7 +2,7 @@ import { LIMITS } from "../../base/limits.ts";
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
 import { instantiateScenario, listedScenarios } from "../../labs/define.ts";
-import { workOf } from "../../labs/expected.ts";
+import { withRun, workOf } from "../../labs/expected.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { isKnownToPass } from "../../labs/parts/suite.ts";
 import { findDumpViolations } from "../check/violations.ts";
@@ -52,12 +52,11 @@ export async function harmOfBug(
   return null;
 }
 
-function* findFirstViolation(
+function findFirstViolation(
   scenario: Scenario,
   budget: { work: number },
 ): Work<InvariantViolation | null> {
-  const run = scenario.start();
-  try {
+  return withRun(scenario, function* (run) {
     const counter = new YieldCounter();
     while (run.step_index < run.steps) {
       const [step, spent] = [run.step_index, workOf(run)];
@@ -74,9 +73,7 @@ function* findFirstViolation(
     if (broken === undefined) return null;
     const [how = ""] = broken.details;
     return { step: run.steps - 1, isFinal: true, invariant: broken.invariant, how };
-  } finally {
-    run.release?.();
-  }
+  });
 }
 
 /** The scenarios in which an unsafe bug may break an invariant. */

@@ -1,7 +1,8 @@
 import { LIMITS } from "../../base/limits.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
 import { NEVER } from "../../labs/cluster/election_deadline.ts";
-import type { RunOptions, Scenario } from "../../labs/lab.ts";
+import { withRun } from "../../labs/expected.ts";
+import type { Run, RunOptions, Scenario } from "../../labs/lab.ts";
 import type { DeadlineRule, TimerFit, TimerSample } from "../../labs/parts/timer_constants.ts";
 import { findDivergentStep, type ObservedEvents } from "./first_divergent_step.ts";
 
@@ -30,14 +31,9 @@ export function* fitTimers(
   if (timer_constants === undefined || observedEvents.events.firstFrom(observedEvents.wrong) < 0)
     return null;
   const counter = new YieldCounter();
-  function* reachWith(options: RunOptions): Work<number> {
-    const run = scenario.start(options);
-    try {
-      return yield* findDivergentStep(scenario, run, observedEvents, observedEvents.from, counter);
-    } finally {
-      run.release?.();
-    }
-  }
+  const compare = (run: Run): Work<number> =>
+    findDivergentStep(scenario, run, observedEvents, observedEvents.from, counter);
+  const reachWith = (options: RunOptions): Work<number> => withRun(scenario, compare, options);
   const samples: TimerSample[] = [];
   const followed = yield* reachWith({
     deadlines: loggedDeadlines(scenario, observedEvents, samples),

@@ -1,6 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
-import { advance } from "../../labs/expected.ts";
+import { advance, withRun } from "../../labs/expected.ts";
 import type { Run, Scenario } from "../../labs/lab.ts";
 import { CauseTracker, type EventCause } from "./event_cause.ts";
 import { type EventRecord, eventRecord } from "./event_lines.ts";
@@ -32,7 +32,7 @@ const MAX_ACTIONS = 20_000;
  * is a placeholder with the initial value. `onSent` receives each message that the node sends, and
  * the actions so far.
  */
-export function* collectActions(
+export function collectActions(
   scenario: Scenario,
   watched: WatchedValue,
   from = 0,
@@ -40,8 +40,7 @@ export function* collectActions(
 ): Work<Action[]> {
   const { lab } = scenario;
   const { node, step } = watched;
-  const run = scenario.start();
-  try {
+  return withRun(scenario, function* (run) {
     const nodes = run.scope().length;
     if ((step + 1 - from) * nodes > LIMITS.full_trace_states) return [];
     yield* advance(run, from);
@@ -78,9 +77,7 @@ export function* collectActions(
       if (counter.shouldYieldAfter(run.messages - sent + UNITS_PER_NODE * nodes)) yield;
     }
     return actions;
-  } finally {
-    run.release?.();
-  }
+  });
 }
 
 /** A node's actions between two consecutive messages of the same type to the same peer. */

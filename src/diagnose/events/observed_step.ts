@@ -1,5 +1,5 @@
 import type { Work } from "../../base/work.ts";
-import { advance } from "../../labs/expected.ts";
+import { advance, withRun } from "../../labs/expected.ts";
 import type { NodeValues, Scenario } from "../../labs/lab.ts";
 import type { SilentProcedure } from "../../labs/parts/events.ts";
 import { CauseTracker } from "./event_cause.ts";
@@ -34,10 +34,9 @@ const LATER_STEPS = 3;
  * Observes step `length - 1` of a scenario's correct run. If `length` is 0, both dumps are the
  * initial one.
  */
-export function* observeStep(scenario: Scenario, length: number): Work<ObservedStep> {
+export function observeStep(scenario: Scenario, length: number): Work<ObservedStep> {
   const { lab } = scenario;
-  const run = scenario.start();
-  try {
+  return withRun(scenario, function* (run) {
     yield* advance(run, length - 1);
     const before = run.dump().slice();
     const nodes = readNodeValues(run, lab, false);
@@ -66,7 +65,5 @@ export function* observeStep(scenario: Scenario, length: number): Work<ObservedS
     }
     const procedures = lab.event_rules.silentProcedures?.(scenario.values, length - 1) ?? [];
     return { procedures, actions, nodes, before, after, later };
-  } finally {
-    run.release?.();
-  }
+  });
 }

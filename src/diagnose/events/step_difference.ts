@@ -2,7 +2,7 @@ import { areEqual } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { Work } from "../../base/work.ts";
 import { LayoutMismatch } from "../../dumps/layout/field_map.ts";
-import { advance } from "../../labs/expected.ts";
+import { advance, withRun } from "../../labs/expected.ts";
 import type { DigestPart, Lab, Scenario, ScopeValue } from "../../labs/lab.ts";
 import { changesBetween } from "../../labs/trace/changes.ts";
 import type { EventCause } from "./event_cause.ts";
@@ -70,16 +70,13 @@ export function* differenceInStep(
   return { step, cause, right: null, wrong: null, fields, reactions };
 }
 
-function* runStep(scenario: Scenario, step: number) {
-  const run = scenario.start();
-  try {
+function runStep(scenario: Scenario, step: number) {
+  return withRun(scenario, function* (run) {
     yield* advance(run, Math.min(step, run.steps));
     const before = run.digestParts();
     const reactions = step < run.steps ? reactionsOfStep(run, scenario.lab) : [];
     return { before, reactions, parts: run.digestParts() };
-  } finally {
-    run.release?.();
-  }
+  });
 }
 
 function differingReaction(

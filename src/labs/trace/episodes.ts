@@ -1,5 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import { finished, type Work, YieldCounter } from "../../base/work.ts";
+import { withRun } from "../expected.ts";
 import type { Run, Scenario } from "../lab.ts";
 import type { Episode, Narration } from "../parts/narration.ts";
 
@@ -17,12 +18,7 @@ export interface Episodes {
 export function* narrate(scenario: Scenario): Work<Episodes> {
   const { narration } = scenario.lab;
   if (narration === undefined) return { listed: [], total: 0 };
-  const run = scenario.start();
-  try {
-    return yield* collectEpisodes(run, scenario, narration);
-  } finally {
-    run.release?.();
-  }
+  return yield* withRun(scenario, (run) => collectEpisodes(run, scenario, narration));
 }
 
 function* collectEpisodes(run: Run, scenario: Scenario, narration: Narration): Work<Episodes> {

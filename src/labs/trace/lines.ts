@@ -2,7 +2,7 @@ import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { finished, type Work, YieldCounter } from "../../base/work.ts";
 import type { StepRange } from "../digests/digests.ts";
-import { advance } from "../expected.ts";
+import { advance, withRun } from "../expected.ts";
 import type { Run, Scenario, Scope, ScopeValue } from "../lab.ts";
 import type { RunEvent } from "../parts/events.ts";
 
@@ -46,17 +46,12 @@ export function tracedRows(run: Run, fields: TracedFields): TracedRows {
 }
 
 /** Traces a run step by step. Throws a Problem if the trace or the simulation exceeds a limit. */
-export function* traceLines(
+export function traceLines(
   scenario: Scenario,
   range: StepRange,
   selection: TraceSelection,
 ): Work<TraceLine[]> {
-  const run = scenario.start();
-  try {
-    return yield* describeSteps(run, range, selection);
-  } finally {
-    run.release?.();
-  }
+  return withRun(scenario, (run) => describeSteps(run, range, selection));
 }
 
 function* describeSteps(

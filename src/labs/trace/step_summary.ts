@@ -1,7 +1,7 @@
 import { LIMITS } from "../../base/limits.ts";
 import type { Work } from "../../base/work.ts";
 import type { StateKind } from "../digests/search.ts";
-import { advance } from "../expected.ts";
+import { advance, withRun } from "../expected.ts";
 import type { DigestPart, Run, Scenario } from "../lab.ts";
 import type { RunEvent } from "../parts/events.ts";
 import { type ChangedField, changesBetween } from "./changes.ts";
@@ -18,42 +18,35 @@ export interface StepSummary {
 }
 
 /** Describes what a correct run does in a step. May throw a WorkLimitError. */
-export function* summariseStep(
+export function summariseStep(
   scenario: Scenario,
   step: number,
   stateKind: StateKind,
 ): Work<StepSummary> {
-  const run = scenario.start();
-  try {
-    return yield* summariseStepOfRun(run, scenario, step, stateKind);
-  } finally {
-    run.release?.();
-  }
-}
-
-function* summariseStepOfRun(
-  run: Run,
-  scenario: Scenario,
-  step: number,
-  stateKind: StateKind,
-): Work<StepSummary> {
-  yield* advance(run, step);
-  const before = partsOf(run, stateKind);
-  const events: RunEvent[] = [];
-  let events_total = 0;
-  run.observe((event) => {
-    if (events_total++ < LIMITS.listed_events) events.push(event);
+  return withRun(scenario, function* (run) {
+    yield* advance(run, step);
+    const before = partsOf(run, stateKind);
+    const events: RunEvent[] = [];
+    let events_total = 0;
+    run.observe((event) => {
+      if (events_total++ < LIMITS.listed_events) events.push(event);
+    });
+    run.step();
+    const { field_map } = scenario.lab;
+    const changes = changesBetween(
+      field_map,
+      before,
+      partsOf(run, stateKind),
+      LIMITS.listed_changes,
+    );
+    return {
+      step,
+      events,
+      events_total,
+      changes: changes.listed,
+      changes_total: changes.total,
+    };
   });
-  run.step();
-  const { field_map } = scenario.lab;
-  const changes = changesBetween(field_map, before, partsOf(run, stateKind), LIMITS.listed_changes);
-  return {
-    step,
-    events,
-    events_total,
-    changes: changes.listed,
-    changes_total: changes.total,
-  };
 }
 
 function partsOf(run: Run, stateKind: StateKind): readonly DigestPart[] {

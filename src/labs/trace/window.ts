@@ -1,7 +1,7 @@
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { finished, type Work } from "../../base/work.ts";
-import { advance } from "../expected.ts";
+import { advance, withRun } from "../expected.ts";
 import { LONGEST_DELAY } from "../kernel/message_queue.ts";
 import type { Run, Scenario, ScopeValue } from "../lab.ts";
 import { isMessage, type LocalEvent, type MessageArrival } from "../parts/events.ts";
@@ -25,12 +25,7 @@ export function* traceWindow(scenario: Scenario, from: number, until: number): W
   if (until - from > LIMITS.diagram_steps) {
     throw tooLarge(from, until, `${LIMITS.diagram_steps} ${scenario.lab.step_name}s`);
   }
-  const run = scenario.start();
-  try {
-    return yield* collectWindow(run, from, until);
-  } finally {
-    run.release?.();
-  }
+  return yield* withRun(scenario, (run) => collectWindow(run, from, until));
 }
 
 function* collectWindow(run: Run, from: number, until: number): Work<TraceWindow> {
