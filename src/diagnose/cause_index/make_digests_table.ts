@@ -1,5 +1,5 @@
 import { instantiateScenario, offeredScenarios } from "../../labs/define.ts";
-import { digestListSha256, StateHashes } from "../../labs/digests/state_hashes.ts";
+import { hashDigestsOf } from "../../labs/digests/state_hashes.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { isRunAborted } from "../../labs/mutations/run.ts";
 import type { Hypothesis } from "../hypotheses/hypotheses.ts";
@@ -34,16 +34,10 @@ async function digestsSha256(bug: Hypothesis, scenario: Scenario): Promise<strin
     scaledLimits(await workOfCorrectRun(scenario, undefined), HIGH_BUDGET_FACTOR),
   );
   if (run === null) return null;
-  const hashes = new StateHashes(run, {
-    runContext: undefined,
-    bytesOf: (state) => state.digestInput(),
-  });
   try {
-    return await digestListSha256(await hashes.between(0, run.steps));
+    return await hashDigestsOf(run);
   } catch (error) {
     if (isRunAborted(error)) return ABORTED;
     throw error;
-  } finally {
-    hashes.end();
   }
 }

@@ -3,7 +3,7 @@ import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { unitsOfDump } from "../../base/work.ts";
 import type { StateKind } from "../../labs/digests/search.ts";
-import { digestListSha256, StateHashes, stateSha256 } from "../../labs/digests/state_hashes.ts";
+import { hashDigestsOf, stateSha256 } from "../../labs/digests/state_hashes.ts";
 import { advance, workOf } from "../../labs/expected.ts";
 import type { Run, Scenario } from "../../labs/lab.ts";
 import { isRunAborted } from "../../labs/mutations/run.ts";
@@ -200,7 +200,7 @@ export class CaseMatcher {
       if (this.digestsHash !== null) {
         run.release?.();
         units += this.work;
-        if ((await this.hashDigests(parts)) !== this.digestsHash)
+        if ((await hashDigestsOf(this.start(parts), this.runContext)) !== this.digestsHash)
           return divergedAt(this.scenario.steps - 1);
         agreeing++;
       }
@@ -244,19 +244,6 @@ export class CaseMatcher {
     if (until - run.step_index === 1) run.step();
     else if (until > run.step_index) await runInSlices(advance(run, until), this.runContext);
     return true;
-  }
-
-  private async hashDigests(parts: readonly InjectedChange[]): Promise<string> {
-    const run = this.start(parts);
-    const hashes = new StateHashes(run, {
-      runContext: this.runContext,
-      bytesOf: (state) => state.digestInput(),
-    });
-    try {
-      return await digestListSha256(await hashes.between(0, run.steps));
-    } finally {
-      hashes.end();
-    }
   }
 }
 

@@ -1,3 +1,4 @@
+import { concatenated } from "../../base/bytes.ts";
 import { hex } from "../../base/hex.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { Leaf } from "../layout/field_map.ts";
@@ -282,10 +283,7 @@ export class Comparator {
       Math.max(0, from - mismatchOffset),
       Math.min(this.windowLength, Math.max(0, until - mismatchOffset)),
     );
-    const bytes = new Uint8Array(matchingPrefix.length + buffered.length);
-    bytes.set(matchingPrefix);
-    bytes.set(buffered, matchingPrefix.length);
-    return bytes;
+    return concatenated([matchingPrefix, buffered]);
   }
 
   private buildDivergence(): Divergence | null {

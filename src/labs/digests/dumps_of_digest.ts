@@ -1,4 +1,5 @@
 import { areEqual } from "../../base/bytes.ts";
+import { runScenarioSync } from "../expected.ts";
 import type { Run, Scenario } from "../lab.ts";
 
 /**
@@ -6,11 +7,7 @@ import type { Run, Scenario } from "../lab.ts";
  * itself. In most labs there are no others.
  */
 export function dumpsOfDigest(scenario: Scenario, step: number): readonly Scenario[] {
-  const runTo = (target: Scenario): Run => {
-    const run = target.start();
-    while (run.step_index <= step) run.step();
-    return run;
-  };
+  const runTo = (target: Scenario): Run => runScenarioSync({ ...target, after: step });
   const run = runTo(scenario);
   if (run.digestParts().length === 1) return [scenario];
   const input = run.digestInput();

@@ -26,6 +26,16 @@ export function digestListSha256(digests: readonly string[]): Promise<string> {
   return textSha256(digests.map((hash, step) => `${step} ${hash}\n`).join(""));
 }
 
+/** Hashes the whole `--digests` output of a new run, and releases the run. */
+export async function hashDigestsOf(run: Run, runContext?: RunContext): Promise<string> {
+  const states = new StateHashes(run, { runContext, bytesOf: (state) => state.digestInput() });
+  try {
+    return await digestListSha256(await states.between(0, run.steps));
+  } finally {
+    states.end();
+  }
+}
+
 interface HashingOptions {
   readonly runContext: RunContext | undefined;
   bytesOf(run: Run): Uint8Array;

@@ -1,3 +1,4 @@
+import { parameterTextsOf } from "../../labs/parts/parameter_types.ts";
 import type { Report } from "../schema.ts";
 import { visibleWord } from "./visible.ts";
 
@@ -8,19 +9,14 @@ export function parameterOption(name: string): string {
   return name.replaceAll("_", "-");
 }
 
-/** Lists a report's parameters that have a value, as strings. */
-export function givenParameters({ parameters }: Pick<Report, "parameters">): [string, string][] {
-  return Object.entries(parameters)
-    .filter(([, value]) => value !== null && !(Array.isArray(value) && value.length === 0))
-    .map(([name, value]) => [name, Array.isArray(value) ? value.flat().join(",") : String(value)]);
-}
-
 /** Lists the parameters with which a report's case ran. A program may lack a default's flag. */
 export function passedParameters(
   report: Pick<Report, "parameters" | "reproduce">,
 ): [string, string][] {
   const query = report.reproduce.arguments?.query;
-  return givenParameters(report).filter(([name]) => query === undefined || name in query);
+  return parameterTextsOf(report.parameters).filter(
+    ([name]) => query === undefined || name in query,
+  );
 }
 
 /** Formats parameters as options: `--seed 1 --nodes 3`. */
