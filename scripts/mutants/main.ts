@@ -90,7 +90,7 @@ async function measure(lab: Lab, mutations: Mutations): Promise<void> {
       for (const number of list) {
         try {
           const options = { fuel: 10 * reach.fuel + 10_000, message_limit: 100_000 };
-          const mutant = mutations.start(scenario, number, options);
+          const mutant = mutations.startAll(scenario, [number], options);
           while (mutant.step_index < mutant.steps) mutant.step();
           mutant.dump();
         } catch (error) {

@@ -68,12 +68,14 @@ describe.each([zab, raft, paxos])("a request in $id", (lab) => {
     expect(ticksIn(`${BASE} --request 5,450`)).toHaveLength(4);
     expect(ticksIn(`${BASE} --request 5,450`, { bugs })).toEqual([300, 450, 600]);
     const mutations = (await mutationsOf(lab)) as Mutations;
-    expect(dumpAfter(mutations.start(of(flags), 0))).toEqual(dumpAfter(of(flags).start()));
+    expect(dumpAfter(mutations.startAll(of(flags), []))).toEqual(dumpAfter(of(flags).start()));
     // With this mutation, scheduled proposals never fall due, so only the requests remain.
     const numbers = Array.from({ length: mutations.count }, (_, i) => i + 1);
     const idle = numbers.find((number) => /ProposalSchedule\.advance/.test(mutations.idOf(number)));
     const alone = of(flags.replace("--proposals 2", "--proposals 0"));
-    expect(dumpAfter(mutations.start(of(flags), idle as number))).toEqual(dumpAfter(alone.start()));
+    expect(dumpAfter(mutations.startAll(of(flags), [idle as number]))).toEqual(
+      dumpAfter(alone.start()),
+    );
   });
 
   test("goes to the recipient that the run reports, or waits if there is none", () => {

@@ -116,7 +116,7 @@ async function matchPrefix(
     if (error instanceof WorkLimitError) return { until: next, isCutShort: true };
     throw error;
   } finally {
-    budget.spendWork(workOf(run));
+    budget.work -= workOf(run);
     hashes.end();
   }
 }

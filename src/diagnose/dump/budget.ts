@@ -76,10 +76,6 @@ export class Budget {
     this.bytes = Math.floor(LIMITS.diagnosis_bytes * share);
   }
 
-  spendWork(amount: number): void {
-    this.work -= amount;
-  }
-
   /** Charges `amount` bytes. If over budget, records `what` as skipped and returns false. */
   spendBytes(amount: number, what: SearchPart): boolean {
     this.bytes -= amount;

@@ -17,6 +17,7 @@ import { LIMITS } from "../../base/limits.ts";
 import { lightRunContext, type RunContext, runInSlices } from "../../base/run_context.ts";
 import { unitsOfDump, type Work } from "../../base/work.ts";
 import type { Comparison } from "../../dumps/compare/comparator.ts";
+import { fieldMapOf } from "../../dumps/layout/field_map.ts";
 import { malformedDumpError } from "../../dumps/layout/fields.ts";
 import type { Expected } from "../../labs/expected.ts";
 import { isHealedFollower } from "../../labs/healed.ts";
@@ -480,7 +481,7 @@ class DumpDiagnoser {
       const { encoding } = suspect;
       const units = SCORING_COST_FACTOR * unitsOfDump(suspect.bytes.length);
       if (this.runContext?.counter.shouldYieldAfter(units)) await this.runContext.pause();
-      const map = encoding === null ? field_map : this.lab.encodedFieldMap(encoding);
+      const map = encoding === null ? field_map : fieldMapOf(this.lab.encodedLayout(encoding));
       const partialMatch = scorer.score(map, suspect.bytes);
       if (partialMatch !== null) scored.push({ suspect, partialMatch });
     }

@@ -12,7 +12,6 @@ import {
   type Parts,
   replaced,
 } from "./dump_parts.ts";
-import { dumpsInOtherOrders } from "./key_orders.ts";
 
 /**
  * Recovers a dump from its hash by brute force, given that the run went wrong in one known step.
@@ -21,24 +20,6 @@ import { dumpsInOtherOrders } from "./key_orders.ts";
 
 /** The fixed cost of one hash, in bytes. */
 const BYTES_PER_CALL = 2_000;
-
-/** Finds the dump with this hash among {@link nearbyDumps}, or returns null. */
-export function findDumpOfHash(
-  map: FieldMap,
-  step: ObservedStep,
-  sha256: string,
-): Promise<Uint8Array | null> {
-  return firstWithHash(nearbyDumps(map, step), sha256);
-}
-
-/** Finds the dump with this hash by permuting a map's keys in the correct dump. */
-export function findOrderOfHash(
-  map: FieldMap,
-  { after }: ObservedStep,
-  sha256: string,
-): Promise<Uint8Array | null> {
-  return firstWithHash(dumpsInOtherOrders(map, after), sha256);
-}
 
 /** Hashes the dumps in turn, up to LIMITS.guessed_bytes, and returns the first with this hash. */
 export async function firstWithHash(
@@ -59,7 +40,7 @@ export async function firstWithHash(
  * all nodes that ran the same rule. It either copies a field or the whole node from an earlier or
  * later step (a lost or premature effect), or changes one number.
  */
-function* nearbyDumps(map: FieldMap, step: ObservedStep): Generator<Uint8Array> {
+export function* nearbyDumps(map: FieldMap, step: ObservedStep): Generator<Uint8Array> {
   const { before, after, later } = step;
   yield before;
   const expectedParts = findDumpParts(map, after);

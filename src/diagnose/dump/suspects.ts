@@ -177,7 +177,7 @@ export class Suspects {
       if (!this.budget.spendBytes(bytes.length, "more-states")) break;
       if (!areEqual(bytes, this.expected.dump)) dumps.push({ step, bytes });
     }
-    this.budget.spendWork(workOf(run));
+    this.budget.work -= workOf(run);
     run.release?.();
     return dumps;
   }
@@ -283,7 +283,7 @@ export class Suspects {
       this.budget.skip(what, message_limit < LIMITS.messages ? "work-spent" : "beyond-limit");
     }
     const spent = run === null ? message_limit : workOf(run);
-    this.budget.spendWork(spent);
+    this.budget.work -= spent;
     // A long run has its own yield points, but a series of short runs needs this one.
     if (this.counter.shouldYieldAfter(spent)) yield;
     return run;

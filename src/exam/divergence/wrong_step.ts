@@ -1,7 +1,8 @@
 import { runInSlices } from "../../base/run_context.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { detectKeyReordering } from "../../diagnose/dump/difference_shape.ts";
-import { findDumpOfHash, findOrderOfHash } from "../../diagnose/dump/dump_of_hash.ts";
+import { firstWithHash, nearbyDumps } from "../../diagnose/dump/dump_of_hash.ts";
+import { dumpsInOtherOrders } from "../../diagnose/dump/key_orders.ts";
 import { observeStep } from "../../diagnose/events/observed_step.ts";
 import { countCauses } from "../../diagnose/hypotheses/equivalence_classes.ts";
 import { afterStep } from "../../labs/define.ts";
@@ -61,10 +62,12 @@ async function describeStep(
   const { lab, steps } = wrong;
   const step = await runInSlices(observeStep(scenario, steps), probe.runContext);
   const isPrinted = printed !== null && (await sha256Hex(printed)) === sha256;
-  const reordered = isPrinted ? null : await findOrderOfHash(lab.field_map, step, sha256);
+  const reordered = isPrinted
+    ? null
+    : await firstWithHash(dumpsInOtherOrders(lab.field_map, step.after), sha256);
   const dump = isPrinted
     ? printed
-    : (reordered ?? (await findDumpOfHash(lab.field_map, step, sha256)));
+    : (reordered ?? (await firstWithHash(nearbyDumps(lab.field_map, step), sha256)));
   const state = steps === 0 ? wrong : afterStep(wrong, String(steps - 1));
   const report = dump && (await probe.check(state, dump, "bugs"));
   const node = report?.first_divergence?.node ?? null;

@@ -4,7 +4,7 @@ import { HI, LO, splitmix64 } from "../../labs/kernel/splitmix64.ts";
 import { courseBlock } from "../../report/blocks.ts";
 import { errataLinkBlock } from "../../report/course/errata.ts";
 import { firstDivergenceOf } from "../../report/dump/rebuilt_dump.ts";
-import { describePublishedDumps } from "../../report/files/files_summary.ts";
+import { publishedDumpsBlock } from "../../report/files/files_summary.ts";
 import type { Report } from "../../report/schema.ts";
 import { selectBlocks } from "../../report/text_parts/block.ts";
 import { visible } from "../../report/text_parts/visible.ts";
@@ -135,7 +135,7 @@ function result(exam: Exam, row: CaseRow, ruleId: string, ruleIndex: number): ob
   const course = row.cross
     ? []
     : selectBlocks([courseBlock(summary), errataLinkBlock(summary)]).flatMap(({ lines }) => lines);
-  const published = report === null ? [] : describePublishedDumps(report);
+  const published = report === null ? [] : publishedDumpsBlock(report).lines;
   const parts = [`${formatTitle(row)}: ${row.reason}`, ...notes, ...course, ...published];
   return {
     ruleId,

@@ -210,14 +210,10 @@ export class Mutations {
   }
 
   /**
-   * Starts a run with one mutation; 0 means none. Runs may be interleaved. This method, `step` and
-   * `dump` throw MutantAborted if the mutant crashes or runs out of fuel.
+   * Starts a run with these mutations, which must satisfy {@link areCompatible}. Runs may be
+   * interleaved. This method, `step` and `dump` throw MutantAborted if the mutant crashes or runs
+   * out of fuel.
    */
-  start(scenario: Scenario, number: number, options: MutantOptions = {}): MutantRun {
-    return this.startAll(scenario, number === 0 ? [] : [number], options);
-  }
-
-  /** Starts a run with several mutations, which must satisfy {@link areCompatible}. */
   startAll(scenario: Scenario, numbers: readonly number[], options: MutantOptions = {}): MutantRun {
     return new MutantRun(this.simulation, scenario, numbers, options);
   }

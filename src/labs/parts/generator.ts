@@ -45,7 +45,7 @@ function mixer({
   };
 }
 
-const correctMix = mixer({});
+export const randomOf = mixer({});
 
 /** Computes splitmix64 with arithmetic shifts, as `>>` does on a signed 64-bit integer. */
 function mixWithSignedShifts(x: bigint): bigint {
@@ -96,10 +96,10 @@ const VARIANTS: readonly GeneratorVariant[] = [
   { does: "leaves out its last step, z ^ (z >> 31)", mix: mixer({ shifts: [30n, 27n, 64n] }) },
   {
     does: "keeps only the lower 32 bits",
-    mix: (x) => BigInt.asUintN(32, correctMix(x)),
+    mix: (x) => BigInt.asUintN(32, randomOf(x)),
     isCast: true,
   },
-  { does: "keeps only the upper 32 bits", mix: (x) => correctMix(x) >> 32n, isCast: true },
+  { does: "keeps only the upper 32 bits", mix: (x) => randomOf(x) >> 32n, isCast: true },
 ];
 
 /** An observed use of a random number by a program. */
@@ -139,7 +139,7 @@ export function findGeneratorDefect(
   all: readonly RandomSample[],
   seed: bigint,
 ): GeneratorDefect | null {
-  const isCorrect = ({ x, fits }: RandomSample): boolean => fits(correctMix(x));
+  const isCorrect = ({ x, fits }: RandomSample): boolean => fits(randomOf(x));
   const uses = [...Map.groupBy(all, ({ use }) => use).values()];
   const isByChance = (useSamples: readonly RandomSample[]): boolean =>
     !isBeyondChance(useSamples.filter(isCorrect).length, useSamples, MIN_DEVIATIONS);
@@ -174,10 +174,6 @@ function isBeyondChance(count: number, all: readonly RandomSample[], deviations:
   const variance = all.reduce((sum, { chance }) => sum + chance * (PROBABILITY_SCALE - chance), 0);
   const beyond = PROBABILITY_SCALE * count - mean;
   return beyond > 0 && beyond * beyond > deviations * deviations * variance;
-}
-
-export function randomOf(x: bigint): bigint {
-  return correctMix(x);
 }
 
 export function toBigInt(value: U64): bigint {

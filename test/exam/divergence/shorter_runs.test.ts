@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { sha256Hex } from "../../../src/base/sha256.ts";
 import { finished } from "../../../src/base/work.ts";
-import { findDumpOfHash } from "../../../src/diagnose/dump/dump_of_hash.ts";
+import { firstWithHash, nearbyDumps } from "../../../src/diagnose/dump/dump_of_hash.ts";
 import { observeStep } from "../../../src/diagnose/events/observed_step.ts";
 import { caseEvidence } from "../../../src/diagnose/program/evidence.ts";
 import { fieldsOf } from "../../../src/dumps/layout/fields.ts";
@@ -81,7 +81,8 @@ test("a dump is inferred from a hash only if a candidate has exactly that hash",
   const { offset } = fieldsOf(zab.field_map, step.after).find(
     ({ path }) => path === "nodes[1].accepted_epoch",
   );
-  const recoverDump = async (dump) => findDumpOfHash(zab.field_map, step, await sha256Hex(dump));
+  const recoverDump = async (dump) =>
+    firstWithHash(nearbyDumps(zab.field_map, step), await sha256Hex(dump));
   for (const dump of [step.before, step.after.with(offset, 2)])
     expect(await recoverDump(dump)).toEqual(dump);
   expect(await recoverDump(step.after.with(offset, 177))).toBeNull();

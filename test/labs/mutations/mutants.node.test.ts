@@ -66,7 +66,9 @@ describe.each(LABS)("the mutations of $id", (lab) => {
     const mutations = await ofLab(lab);
     for (const listed of lab.scenarios) {
       const scenario = instantiateScenario(lab, listed);
-      expect(ended(() => mutations.start(scenario, 0))).toBe(hex(runScenarioSync(scenario).dump()));
+      expect(ended(() => mutations.startAll(scenario, []))).toBe(
+        hex(runScenarioSync(scenario).dump()),
+      );
     }
   });
 
@@ -81,11 +83,11 @@ describe.each(LABS)("the mutations of $id", (lab) => {
       let different = 0;
       for (let number = 1; number <= mutations.count; number += 20) {
         const options = { fuel: 20 * fuel, message_limit: 20_000 };
-        if (ended(() => mutations.start(scenario, number, options)) !== right) different++;
+        if (ended(() => mutations.startAll(scenario, [number], options)) !== right) different++;
       }
       expect(different).toBeGreaterThan(5);
       // No mutation may affect a later run.
-      expect(ended(() => mutations.start(scenario, 0))).toBe(right);
+      expect(ended(() => mutations.startAll(scenario, []))).toBe(right);
     },
   );
 
@@ -102,7 +104,7 @@ describe.each(LABS)("the mutations of $id", (lab) => {
       expect(unreached.length).toBeGreaterThan(0);
       for (const number of unreached) {
         expect(
-          ended(() => mutations.start(scenario, number)),
+          ended(() => mutations.startAll(scenario, [number])),
           mutations.idOf(number),
         ).toBe(right);
       }
@@ -133,7 +135,7 @@ describe.each(LABS)("the mutations of $id", (lab) => {
     const mutations = await ofLab(lab);
     const scenario = small(lab);
     const options = { fuel: 1_000_000, message_limit: 20_000 };
-    const start = (number: number): Run => mutations.start(scenario, number, options);
+    const start = (number: number): Run => mutations.startAll(scenario, [number], options);
     const chosen = (await mutations.classes())
       .filter((_, i) => i % 10 === 0)
       .map(({ number }) => ({ number, alone: ended(() => start(number)) }))
@@ -165,7 +167,7 @@ describe.each(LABS)("the mutations of $id", (lab) => {
       for (const { members } of several.filter((_, i) => i % 10 === 0)) {
         const [first, last] = [members[0] as number, members.at(-1) as number];
         const dumps = [first, last].map((number) =>
-          ended(() => mutations.start(scenario, number, options)),
+          ended(() => mutations.startAll(scenario, [number], options)),
         );
         expect(dumps[1], mutations.idOf(last)).toBe(dumps[0]);
       }
@@ -211,7 +213,7 @@ describe.each(LABS)("the mutations of $id", (lab) => {
       for (let number = 1; number <= mutations.count; number++) {
         const id = mutations.idOf(number);
         if (!unseen.has(mutationKey(id))) continue;
-        const run = mutations.start(scenario, number);
+        const run = mutations.startAll(scenario, [number]);
         while (run.step_index < run.steps) run.step();
         expect(areEqual(run.dump(), right), id).toBe(true);
       }
@@ -229,7 +231,7 @@ test.each([
   const number = await numberBy(mutations, sentence);
   const scenario = small(lab);
   const known = scenario.start({ bugs: [{ bug, variant: 0 }] });
-  const mutation = mutations.start(scenario, number);
+  const mutation = mutations.startAll(scenario, [number]);
   while (known.step_index < known.steps) {
     known.step();
     mutation.step();
@@ -244,7 +246,7 @@ test("a modulus that is one too high is a mutation, and digests reveal it", asyn
   const flags =
     "--seed 42 --nodes 3 --rounds 900 --proposals 3 --outage 60,700,0,1,60,700,0,2,60,700,2,0,60,700,2,1";
   const scenario = scenarioOfFlags(lab, flags);
-  const [right, mutation] = [scenario.start(), mutations.start(scenario, number)];
+  const [right, mutation] = [scenario.start(), mutations.startAll(scenario, [number])];
   let differing = 0;
   for (let step = 0; step < scenario.steps; step++) {
     right.step();
