@@ -762,7 +762,6 @@ export class Instrumenter {
       line: before.split("\n").length,
       where,
       section: scope.section,
-      mutator,
       sentence: this.sentence(where, words),
       rule: this.ruleOf(node, where, words, values),
       rank: plausibilityRank(negatesEquality ? "condition-negated" : mutator, isAssaySpecific),

@@ -64,12 +64,8 @@ export interface SetSearchResult {
    * the program passes.
    */
   readonly closest: ClosestSet | null;
-  readonly tried: {
-    /** The number of sets that were run, including single changes. */
-    readonly sets: number;
-    /** The number of sets that matched more states than the set that they extend. */
-    readonly accepted: number;
-  };
+  /** How many sets were run, including single changes. */
+  readonly tried: { readonly sets: number };
   readonly left_out: readonly SkippedSearch[];
 }
 
@@ -142,7 +138,6 @@ class SetSearch {
   private best: SearchNode | null = null;
   private size = MAX_SET_SIZE;
   private sets = 0;
-  private accepted = 0;
 
   constructor(
     evidence: Evidence,
@@ -186,7 +181,7 @@ class SetSearch {
     return {
       sets,
       closest: all.length > 0 ? null : this.closest(),
-      tried: { sets: this.sets, accepted: this.accepted },
+      tried: { sets: this.sets },
       left_out: this.leftOut,
     };
   }
@@ -374,7 +369,6 @@ class SetSearch {
     const key = candidateKey(members);
     if (this.seen.has(key)) return;
     this.seen.add(key);
-    this.accepted++;
     const node = nodeOf(members);
     let isReproduced = await this.rate(node);
     if (isReproduced) node.unexplainedCase = await this.firstUnexplainedCase(node.parts);

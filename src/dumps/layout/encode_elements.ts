@@ -44,7 +44,6 @@ interface NumberPart<T> {
 /** The string at the end of each element. */
 interface TextPart<T> {
   readonly before: number;
-  readonly column: Column<T>;
   readonly prefix: string;
   readonly value: (of: T) => string;
 }
@@ -80,7 +79,7 @@ export function compileElements<T>(
     before += part.shape.bytes;
     return part;
   });
-  const text: TextPart<T> = { before, column, prefix: form.prefix, value };
+  const text: TextPart<T> = { before, prefix: form.prefix, value };
   return (writer, elements, from, until) => {
     if (!readColumn(column, elements, from, until)) return false;
     placeElements(writer, text, elements, from, until);

@@ -40,7 +40,6 @@ export interface ElectionListener {
 type ElectionListenerFactory = (context: ElectionContext, first: NodeRows) => ElectionListener;
 
 interface Leadership {
-  readonly node: number;
   readonly from: number;
   /** The node's state in the last step in which it led. */
   row: NodeRows[number];
@@ -100,7 +99,7 @@ class ClusterNarrator implements Narrator {
     for (const [node, row] of rows.entries()) {
       if (!isLeading(node)) continue;
       const leadership = leaders.get(node);
-      if (leadership === undefined) leaders.set(node, { node, from: step, row, proposed: [] });
+      if (leadership === undefined) leaders.set(node, { from: step, row, proposed: [] });
       else leadership.row = row;
     }
     // Record proposals first, since a leader may propose in the step in which it steps down.

@@ -21,8 +21,6 @@ export interface Mutation {
   readonly where: string;
   /** The specification section, such as `zab.md, "Node state"`; null if unknown. */
   readonly section: string | null;
-  /** The kind of change, for example `condition-true` or `statement-left-out`. */
-  readonly mutator: string;
   /** One sentence that says exactly what is different. */
   readonly sentence: string;
   readonly rule: BrokenRule;
@@ -131,17 +129,17 @@ export class Mutations {
   }
 
   /** Runs the scenario without mutations, and records which mutations' code it executes. */
-  reach(scenario: Scenario, options: RunOptions = {}): MutationCoverage {
-    return finished(this.reachInSlices(scenario, options));
+  reach(scenario: Scenario): MutationCoverage {
+    return finished(this.reachInSlices(scenario));
   }
 
   /** Like {@link reach}, but yields regularly so that other runs can be interleaved. */
-  *reachInSlices(scenario: Scenario, options: RunOptions = {}): Work<MutationCoverage> {
+  *reachInSlices(scenario: Scenario): Work<MutationCoverage> {
     const { $ } = this.simulation;
     $.forget();
     $.watch(true);
     try {
-      const run = this.startAll(scenario, [], options);
+      const run = this.startAll(scenario, []);
       const steps = scenario.after === null ? run.steps : scenario.after + 1;
       const counter = new YieldCounter();
       let spent = 0;
@@ -235,7 +233,6 @@ function readMutation(number: number, id: string, text: (column: TextColumn) => 
     line: Number(text("line")),
     where: text("where"),
     section: text("section") || null,
-    mutator: id.split(":")[1] as string,
     sentence: joinSentence(text("words"), text("code"), text("where")),
     rule: {
       breaks: text("breaks"),
