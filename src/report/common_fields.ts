@@ -1,3 +1,4 @@
+import type { HashedDump } from "../base/sha256.ts";
 import type { Scenario } from "../labs/lab.ts";
 import { courseMarkOfDump } from "../labs/parts/course.ts";
 import { SCHEMA_VERSION } from "../labs/version.ts";
@@ -82,14 +83,9 @@ export function buildHashFields(
   });
 }
 
-interface HashedBytes {
-  readonly sha256: string;
-  readonly bytes: Uint8Array;
-}
-
 interface ComparedPair {
-  readonly expected: HashedBytes;
-  readonly actual: HashedBytes;
+  readonly expected: HashedDump;
+  readonly actual: HashedDump;
   readonly comparison: Pick<Report, "verdict">;
 }
 

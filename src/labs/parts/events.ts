@@ -1,28 +1,19 @@
 import { type GeneratorDefect, SIGNED_SHIFTS } from "./generator.ts";
+import type { DescribedMessage } from "./message_shapes.ts";
 
 /** The events that a simulation reports to its observer. */
 
 /** A message's delivery or loss. For a lost message, `tick` is when it would have arrived. */
-export interface MessageArrival {
+export interface MessageArrival extends DescribedMessage {
   readonly kind: "delivered" | "lost";
   readonly tick: number;
   /** The tick in which it was sent. */
   readonly sent: number;
-  readonly from: number;
-  readonly to: number;
-  readonly seq: number;
-  readonly type: string;
-  readonly contents: Readonly<Record<string, unknown>>;
 }
 
-export interface MessageSending {
+export interface MessageSending extends DescribedMessage {
   readonly kind: "sent";
   readonly tick: number;
-  readonly from: number;
-  readonly to: number;
-  readonly seq: number;
-  readonly type: string;
-  readonly contents: Readonly<Record<string, unknown>>;
 }
 
 /** The expiry of an election timer or a leader's heartbeat timer. */
@@ -173,12 +164,7 @@ export type FoundationDefect =
       readonly second: ArrivedMessage;
     };
 
-export interface ArrivedMessage {
-  readonly type: string;
-  readonly from: number;
-  readonly to: number;
-  readonly seq: number;
-}
+export type ArrivedMessage = Omit<DescribedMessage, "contents">;
 
 /** Watches a program's events, in order, for a {@link FoundationDefect}. */
 export interface FoundationWatcher {

@@ -1,4 +1,5 @@
 import { parseU64, type U64 } from "../../base/u64.ts";
+import type { ClusterParameters } from "../cluster/cluster_parameters.ts";
 import {
   directedLinks,
   outagesText,
@@ -17,12 +18,7 @@ const REPLY_TICKS = 4;
 /** After this many ticks, the other nodes have usually elected a new leader. */
 const ELECTION_TICKS = 320;
 
-interface Size {
-  readonly seed: U64;
-  readonly nodes: number;
-  readonly rounds: number;
-  readonly proposals: number;
-}
+type Size = Pick<ClusterParameters, "seed" | "nodes" | "rounds" | "proposals">;
 
 /**
  * Generates a valid scenario of moderate size, with partitions, link outages, splits, or faults
