@@ -64,7 +64,7 @@ test("an unrecognised hash needs only its scenario", async () => {
   expect(await page.locator(".question").innerText()).not.toContain("--dump");
   expect(await page.locator(".verdict.mismatch").count()).toBe(0);
   expect(await violations(page)).toEqual([]);
-  await page.getByLabel("Scenario").selectOption("A");
+  await page.getByRole("combobox", { name: "Scenario" }).selectOption("A");
   await page.locator(".verdict", { hasText: "byte 17" }).waitFor();
 });
 
