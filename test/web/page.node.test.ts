@@ -4,6 +4,7 @@ import { dropFile } from "../../scripts/support/browser.ts";
 import { overflowsWindow, violations } from "./axe.ts";
 import { settled } from "./page_clock.ts";
 import { context, ORACLE, open } from "./pages.ts";
+import { expectNoStrayValues } from "./stray_values.ts";
 
 /** The web UI in a real browser, served by the Worker as it would be deployed. */
 
@@ -261,4 +262,14 @@ test.each([
   await page.goto(`${ORACLE}/index.html#explore?lab=zab&scenario=A`, { waitUntil: "commit" });
   await page.getByRole("button", { name: "Next event" }).waitFor();
   await expect.poll(() => new URL(page.url()).pathname).toBe(path);
+});
+
+test("a page test fails if its page shows a stray value", async () => {
+  const page = await open();
+  for (const text of ["undefined, byte 29", "tick NaN", "[object Object]"]) {
+    const reported = context.waitForEvent("console");
+    await page.evaluate((stray) => document.body.append(stray), text);
+    await reported;
+    expect(expectNoStrayValues).toThrow();
+  }
 });

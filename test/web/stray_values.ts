@@ -5,8 +5,7 @@ import { expect } from "vitest";
 
 const PREFIX = "stray value: ";
 
-let strays: string[] = [];
-let allowed: string[] = [];
+const strays: string[] = [];
 
 /** Watches every page that the context opens from now on. */
 export async function watchForStrayValues(context: BrowserContext): Promise<void> {
@@ -16,18 +15,9 @@ export async function watchForStrayValues(context: BrowserContext): Promise<void
   await context.addInitScript(reportStrayValues, PREFIX);
 }
 
-/** Lets the current test's pages show `word`, because the test's own data contains it. */
-export function allowOnPage(word: string): void {
-  allowed.push(word);
-}
-
 /** Fails if a page has shown a stray value since the last call. */
 export function expectNoStrayValues(): void {
-  const unexpected = strays.filter(
-    (text) => !allowed.some((word) => text.startsWith(PREFIX + word)),
-  );
-  [strays, allowed] = [[], []];
-  expect([...new Set(unexpected)]).toEqual([]);
+  expect([...new Set(strays.splice(0))]).toEqual([]);
 }
 
 /** Runs in each page before its scripts. Checks text and attributes, such as labels and shapes. */
