@@ -69,18 +69,15 @@ const CELL_CHARACTERS = 200;
 
 /** Builds a difference's row. A reordering shows the first two elements that don't match. */
 function rowOf(difference: Difference, all: readonly Difference[]): DifferenceRow {
-  const { what, path, count, order, isUniform } = difference;
+  const { what, path, count, order } = difference;
   const [expected = "", actual = ""] =
     order?.divergence.map(({ text }) => text) ?? textsOf(difference);
   const [right, wrong] = disambiguate(partsThatDiffer(expected, actual, CELL_CHARACTERS));
-  const [, among] = describeLocation(difference);
   const first = order === null ? "" : " comes first";
   const remarks = [
     order === null ? "" : `${order.of} ${IN_ANOTHER_ORDER}`,
     what === "respelled" ? describeForm(difference) : "",
-    ...(describeOthers(difference) ?? [
-      count === 1 ? "" : what === "changed" && !isUniform ? `differs in ${among}` : `in ${among}`,
-    ]),
+    ...(describeOthers(difference) ?? [count === 1 ? "" : describeCount(difference)]),
     describeLookAlike(difference, all) ?? "",
   ];
   const remark = remarks.filter((text) => text !== "").join(", ");
@@ -90,6 +87,14 @@ function rowOf(difference: Difference, all: readonly Difference[]): DifferenceRo
     actual: difference.actual && wrong + first,
     remark: `${what === "changed" ? explainDifference(difference) : ""} ${remark}`.trim(),
   };
+}
+
+function describeCount(difference: Difference): string {
+  const { what, count, isUniform } = difference;
+  const [member, among] = describeLocation(difference);
+  // Extra elements aren't among those that both files have.
+  if (what === "added" && member === "") return `and ${count - 1} more`;
+  return what === "changed" && !isUniform ? `differs in ${among}` : `in ${among}`;
 }
 
 function describeForm(difference: Difference): string {

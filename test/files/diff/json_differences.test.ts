@@ -457,6 +457,12 @@ describe("elements that only one file has", () => {
     ]);
   });
 
+  test("a row counts the extra elements that it doesn't name, as in a run of lines", () => {
+    const diff = jsonDiff("[0]", "[0, 1, 2, 3]");
+    const differences = diff.differences.map((difference) => ({ ...difference, others: [] }));
+    expect(differenceRows({ ...diff, differences }).rows[0]?.remark).toBe("and 2 more");
+  });
+
   test("are listed up to a limit, and the rest are counted", async () => {
     const [, others] = await reportLines(JSON.stringify([...Array(30).keys()]), "[0]");
     expect(others).toMatch(/also missing: \[2\], \[3\], .*, \[21\] and 8 more$/);
