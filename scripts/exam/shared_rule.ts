@@ -2,6 +2,7 @@ import { shellWord } from "../../src/base/text/shell_word.ts";
 import { describeLogs } from "../../src/exam/cross/cross_messages.ts";
 import { examSchema } from "../../src/exam/exam.ts";
 import { findLab } from "../../src/labs/index.ts";
+import { block } from "../../src/report/text_parts/block.ts";
 import { buildEdited } from "../planted/edited_port.ts";
 import { asKind } from "./program_kinds.ts";
 import { runAssay } from "./run_assay.ts";
@@ -51,7 +52,7 @@ export async function examineSharedRule(tally: Tally): Promise<void> {
       "go zabctl, with a heartbeat every 45 ticks",
       isFound ? `it diverges from the others in tick ${split.step}` : null,
     );
-    for (const line of logs ? describeLogs(logs) : []) console.log(`  ${line}`);
+    for (const line of logs ? block("", ...describeLogs(logs)).lines : []) console.log(`  ${line}`);
   } catch (error) {
     tally.check(false, `ports that share a rule: ${(error as Error).message}`);
   }
