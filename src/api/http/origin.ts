@@ -8,7 +8,6 @@ const MAX_ORIGIN_LENGTH = 267;
  * The runtime builds the URL from the unchecked Host header.
  */
 export function requireUrl(url: string): void {
-  if (prefixOf(url) === latest.prefix) return;
   if (!URL.canParse(url)) throw invalidHost();
 }
 
@@ -17,21 +16,10 @@ export function requireUrl(url: string): void {
  * metacharacters is rejected.
  */
 export function originOf(url: string): string {
-  const prefix = prefixOf(url);
-  if (prefix === latest.prefix) return latest.origin;
   const { origin } = new URL(url);
   const isPlain = /^https?:\/\/[A-Za-z0-9.:[\]_-]+$/.test(origin);
   if (!isPlain || origin.length > MAX_ORIGIN_LENGTH) throw invalidHost();
-  latest = { prefix, origin };
   return origin;
-}
-
-/** Caches the last accepted URL prefix and its origin, since most requests share them. */
-let latest = { prefix: "http:", origin: "" };
-
-/** Extracts the scheme and host as written, which determine a URL's validity and origin. */
-function prefixOf(url: string): string {
-  return /^https?:\/\/[^/?#\\]+/.exec(url)?.[0] ?? url;
 }
 
 function invalidHost(): Problem {

@@ -59,13 +59,13 @@ export function readQuery<D extends QueryDeclaration>(
   declaration: D,
   others: readonly string[],
 ): Query<D> {
-  const queryValues = valuesByName(url);
+  const pairsByName = Map.groupBy(new URL(url).searchParams, ([name]) => name);
   const problems: ProblemItem[] = [];
   const values: Record<string, unknown> = {};
   const rest = new Map<string, string>();
   const known = [...Object.keys(declaration), ...others];
-  for (const [name, texts] of queryValues) {
-    const text = texts[0] as string;
+  for (const [name, pairs] of pairsByName) {
+    const [, text] = pairs[0] as [string, string];
     if (!known.includes(name)) {
       const shown = JSON.stringify(name.slice(0, 80));
       const expected = known.length === 0 ? "no query parameters" : `one of ${known.join(", ")}`;
@@ -73,10 +73,10 @@ export function readQuery<D extends QueryDeclaration>(
         parameter: name.slice(0, 80),
         detail: `${shown} is not a parameter here; expected ${expected}`,
       });
-    } else if (texts.length > 1) {
+    } else if (pairs.length > 1) {
       problems.push({
         parameter: name,
-        detail: `${name} appears ${texts.length} times; pass it once`,
+        detail: `${name} appears ${pairs.length} times; pass it once`,
       });
     } else if (others.includes(name)) {
       rest.set(name, text);
@@ -89,32 +89,4 @@ export function readQuery<D extends QueryDeclaration>(
   }
   if (problems.length > 0) throw new Problem("invalid-parameters", problems);
   return { values: values as QueryValues<D>, rest };
-}
-
-/** A query without escapes, which can be read by splitting it at `&` and `=`. */
-const PLAIN_QUERY = /^[^?#]*\?([A-Za-z0-9_.,:;~*&=-]*)$/;
-
-function valuesByName(url: string): Map<string, string[]> {
-  const queryValues = new Map<string, string[]>();
-  const plain = PLAIN_QUERY.exec(url)?.[1];
-  const pairs = plain === undefined ? new URL(url).searchParams : plainPairs(plain);
-  for (const [name, text] of pairs) {
-    const texts = queryValues.get(name);
-    if (texts === undefined) queryValues.set(name, [text]);
-    else texts.push(text);
-  }
-  return queryValues;
-}
-
-/**
- * Parses a query without escapes. URLSearchParams would cost more than all other query handling.
- */
-function plainPairs(query: string): (readonly [name: string, text: string])[] {
-  const pairs: (readonly [string, string])[] = [];
-  for (const pair of query.split("&")) {
-    if (pair === "") continue;
-    const end = pair.indexOf("=");
-    pairs.push(end < 0 ? [pair, ""] : [pair.slice(0, end), pair.slice(end + 1)]);
-  }
-  return pairs;
 }
