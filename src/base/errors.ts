@@ -1,38 +1,23 @@
-/**
- * Every error code, with its HTTP status and CLI exit code. A mismatch between two dumps is a
- * result, not an error.
- */
+/** Every error code, with its HTTP status. A mismatch between two dumps is a result, not an error. */
 export const PROBLEMS = {
-  "invalid-parameters": { status: 400, exit: 2, title: "The parameters are not valid" },
-  "invalid-body": { status: 400, exit: 2, title: "The body is not valid" },
-  "invalid-header": { status: 400, exit: 2, title: "A header is not valid" },
-  "digest-mismatch": {
-    status: 400,
-    exit: 2,
-    title: "The body doesn't match Content-Digest",
-  },
-  "work-limit-exceeded": { status: 400, exit: 2, title: "The request needs too much work" },
-  "origin-not-allowed": {
-    status: 403,
-    exit: 2,
-    title: "Web pages from this origin can't use this URL",
-  },
-  "not-found": { status: 404, exit: 2, title: "There is nothing at this URL" },
-  "needs-simulation": {
-    status: 404,
-    exit: 2,
-    title: "The lab's dumps are recorded, not simulated",
-  },
-  "method-not-allowed": { status: 405, exit: 2, title: "This URL doesn't support this method" },
-  "not-acceptable": { status: 406, exit: 2, title: "No format in Accept is available" },
-  "body-too-large": { status: 413, exit: 2, title: "The body is too large" },
-  "unsupported-media-type": { status: 415, exit: 2, title: "The media type is not supported" },
-  "unsupported-encoding": { status: 415, exit: 2, title: "The Content-Encoding is not supported" },
-  "too-many-requests": { status: 429, exit: 2, title: "Too many requests" },
-  "oracle-inconsistent": { status: 500, exit: 2, title: "The oracle contradicts a published hash" },
-  "lab-file": { status: 500, exit: 2, title: "A lab file can't be used" },
-  "internal-error": { status: 500, exit: 2, title: "The oracle failed" },
-  unavailable: { status: 503, exit: 2, title: "The oracle is temporarily unavailable" },
+  "invalid-parameters": { status: 400, title: "The parameters are not valid" },
+  "invalid-body": { status: 400, title: "The body is not valid" },
+  "invalid-header": { status: 400, title: "A header is not valid" },
+  "digest-mismatch": { status: 400, title: "The body doesn't match Content-Digest" },
+  "work-limit-exceeded": { status: 400, title: "The request needs too much work" },
+  "origin-not-allowed": { status: 403, title: "Web pages from this origin can't use this URL" },
+  "not-found": { status: 404, title: "There is nothing at this URL" },
+  "needs-simulation": { status: 404, title: "The lab's dumps are recorded, not simulated" },
+  "method-not-allowed": { status: 405, title: "This URL doesn't support this method" },
+  "not-acceptable": { status: 406, title: "No format in Accept is available" },
+  "body-too-large": { status: 413, title: "The body is too large" },
+  "unsupported-media-type": { status: 415, title: "The media type is not supported" },
+  "unsupported-encoding": { status: 415, title: "The Content-Encoding is not supported" },
+  "too-many-requests": { status: 429, title: "Too many requests" },
+  "oracle-inconsistent": { status: 500, title: "The oracle contradicts a published hash" },
+  "lab-file": { status: 500, title: "A lab file can't be used" },
+  "internal-error": { status: 500, title: "The oracle failed" },
+  unavailable: { status: 503, title: "The oracle is temporarily unavailable" },
 } as const;
 
 /** The status for a client that disconnected before the response. The client never sees it. */

@@ -9,6 +9,9 @@ import { defineEndpoint } from "./endpoint.ts";
 
 const codes = Object.keys(PROBLEMS) as [ProblemCode, ...ProblemCode[]];
 
+/** The command line exits with the same code for every error. */
+const EXIT_CODE = 2;
+
 /** Problem details (RFC 9457). */
 export const problemSchema = z
   .strictObject({
@@ -49,7 +52,10 @@ export const listProblems = defineEndpoint({
   takes: "nothing",
   responses: { 200: { description: "The error codes and limits", content: json(tableSchema) } },
   handle({ c }) {
-    const problems = codes.map((code) => ({ code, ...PROBLEMS[code] }));
+    const problems = codes.map((code) => {
+      const { status, title } = PROBLEMS[code];
+      return { code, status, exit: EXIT_CODE, title };
+    });
     const diagnosis_work = diagnosisWorkOf(c);
     return jsonResponse({ problems, limits: { ...LIMITS, diagnosis_work } }, 200, DOCUMENT_CACHE);
   },
