@@ -25,7 +25,8 @@ export const FORM_EXPECTED = "one file (curl -F dump=@FILE) or a sha256 field";
 export const HASH_FILE: HashField = {
   isIn: (bytes) => hashInFile(bytes) !== null,
   isDump: (bytes, expected) => resemblesExpected(bytes, expected, HASH_FILE.isIn),
-  read: (bytes) => hashInFile(bytes) ?? refuse(`sha256 is not a hash; expected ${HASH_EXPECTED}`),
+  read: (bytes) =>
+    hashInFile(bytes) ?? refuseBody(`sha256 is not a hash; expected ${HASH_EXPECTED}`),
 };
 
 /** A hash sent with `curl -d sha256=HASH`. curl uses the same Content-Type for a raw dump. */
@@ -43,9 +44,9 @@ export const URL_ENCODED_HASH: HashField = {
     const misnamed = misnamedHashIn(bytes);
     if (misnamed !== null) refuseUnknownField(misnamed.name, misnamed.text);
     const form = new URLSearchParams(beginningOf(bytes));
-    if (form.has("scenario")) refuse(SCENARIO_IN_URL);
+    if (form.has("scenario")) refuseBody(SCENARIO_IN_URL);
     if (form.size > 1) {
-      refuse(
+      refuseBody(
         `the form has ${form.size} fields; expected only sha256. Parameters belong in the URL`,
       );
     }
@@ -85,7 +86,7 @@ async function resemblesExpected(
 }
 
 export function refuseUnknownField(name: string, text: string): never {
-  refuse(
+  refuseBody(
     `part ${quoteHashField(name)} is the string ${quoteHashField(text)}, not a file; expected ${FORM_EXPECTED}. Parameters belong in the URL`,
   );
 }
@@ -94,6 +95,6 @@ export function quoteHashField(text: string): string {
   return JSON.stringify(text.slice(0, 80));
 }
 
-function refuse(detail: string): never {
+export function refuseBody(detail: string): never {
   throw new Problem("invalid-body", [{ detail }]);
 }

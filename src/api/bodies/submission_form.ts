@@ -1,6 +1,11 @@
-import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
-import { FORM_EXPECTED, HASH_FILE, quoteHashField, refuseUnknownField } from "./hash_field.ts";
+import {
+  FORM_EXPECTED,
+  HASH_FILE,
+  quoteHashField,
+  refuseBody,
+  refuseUnknownField,
+} from "./hash_field.ts";
 import { asFileName, type FormPart, readParts } from "./multipart.ts";
 import type { SubmissionFields } from "./submission_json.ts";
 
@@ -18,16 +23,19 @@ export function readSubmissionForm(headers: Headers, body: Uint8Array): Submissi
   const files = parts.filter(isFile);
   if (files.length > 1) {
     const names = files.map(({ name }) => quoteHashField(name)).join(", ");
-    refuse(`the form has ${files.length} files (${names}); expected ${FORM_EXPECTED}`);
+    refuseBody(`the form has ${files.length} files (${names}); expected ${FORM_EXPECTED}`);
   }
   const fields = parts.filter((part) => !isFile(part));
   const unknown = fields.find(({ name }) => name !== "sha256");
   if (unknown !== undefined) refuseUnknownField(unknown.name, asFileName(unknown.bytes) ?? "");
-  if (fields.length > 1) refuse("sha256 appears twice; send it once");
+  if (fields.length > 1) refuseBody("sha256 appears twice; send it once");
   const [[file], [hash]] = [files, fields];
   const sha256 = hash === undefined ? null : HASH_FILE.read(hash.bytes);
   if (file !== undefined) return { dump: file.bytes, sha256 };
-  return { dump: null, sha256: sha256 ?? refuse(`the form is empty; expected ${FORM_EXPECTED}`) };
+  return {
+    dump: null,
+    sha256: sha256 ?? refuseBody(`the form is empty; expected ${FORM_EXPECTED}`),
+  };
 }
 
 /**
@@ -37,8 +45,4 @@ export function readSubmissionForm(headers: Headers, body: Uint8Array): Submissi
 function isFile({ name, filename, bytes }: FormPart): boolean {
   if (filename !== null) return name !== "sha256" || !HASH_FILE.isIn(bytes);
   return name !== "sha256" && bytes.length > 0 && asFileName(bytes) === null;
-}
-
-function refuse(detail: string): never {
-  throw new Problem("invalid-body", [{ detail }]);
 }

@@ -64,10 +64,6 @@ export class RequestRunContext implements RunContext {
     signal.addEventListener("abort", () => scheduler.leave(this.task));
   }
 
-  waitForFirstTurn(): Promise<void> {
-    return this.turn(null);
-  }
-
   /** Declares the request's maximum memory in bytes and its minimum number of simulated steps. */
   declareCost(bytes: number, steps = 0): void {
     this.isHeavy ||= bytes > LIGHT_BYTES || steps > LIGHT_STEPS;

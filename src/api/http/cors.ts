@@ -14,7 +14,6 @@ export interface PathAccess {
  */
 const ORIGIN = "*";
 const EXPOSED = ["ETag", "Repr-Digest", "Assay-Provenance", "Assay-Expected", "Assay-Ignored"];
-const EXPOSED_TEXT = EXPOSED.join(",");
 const BODY_HEADERS = ["Content-Type", "Content-Encoding"];
 const preflightOf = (allowMethods: string[]) =>
   cors({
@@ -86,5 +85,5 @@ export function setCorsHeaders(c: AppContext, { headers }: Response): void {
     if (!isLocalOrigin(allowedOrigin)) return;
   }
   headers.set("Access-Control-Allow-Origin", allowedOrigin);
-  headers.set("access-control-expose-headers", EXPOSED_TEXT);
+  headers.set("access-control-expose-headers", EXPOSED.join(","));
 }

@@ -113,7 +113,7 @@ export function defineEndpoint<
       );
       let sendsBody = false;
       try {
-        await runContext.waitForFirstTurn();
+        await runContext.giveWay();
         const lab =
           doc.takes === "nothing" ? null : await loadRequestedLab(c, registry, runContext);
         if (!isForAnyLab && lab?.simulation === null) throw needsSimulationError(lab, doc);

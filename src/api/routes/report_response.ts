@@ -58,16 +58,11 @@ export async function reportResponse(
   report: Report,
   { format, fail, details }: QueryValues<typeof REPORT_QUERY>,
   [name, command, files]: readonly [name: string, command: string, files?: string[]],
-  isDetailed = false,
 ): Promise<Response> {
   const { status, headers } = verdictStatus(report, fail);
   if (format === "json") return jsonResponse(withAnswer(report), status, headers);
   if (format === "text") {
-    return textResponse(
-      renderText(report, undefined, isDetailed || details === true),
-      status,
-      headers,
-    );
+    return textResponse(renderText(report, undefined, details === true), status, headers);
   }
   // Imported on demand, because few requests need the other formats.
   const { examOfReport } = await import("../../exam/verdict/exam_of.ts");

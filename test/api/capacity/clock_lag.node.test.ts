@@ -9,7 +9,7 @@ const LOAD_MS = 25_000;
 async function serve(handle: (runContext: RequestRunContext) => Promise<unknown>): Promise<string> {
   const runContext = new RequestRunContext(new AbortController().signal);
   try {
-    await runContext.waitForFirstTurn();
+    await runContext.giveWay();
     await handle(runContext);
     return "done";
   } catch (error) {

@@ -29,6 +29,7 @@ export const diffEndpoint = defineEndpoint({
     const { compareUploads } = await import("./diff_report.ts");
     const { report, files, isDetailed } = await compareUploads(c, registry, origin, runContext);
     const name = `${report.lab}/diff`;
-    return reportResponse(report, query, [name, report.reproduce.program, files], isDetailed);
+    const details = isDetailed || query.details;
+    return reportResponse(report, { ...query, details }, [name, report.reproduce.program, files]);
   },
 });

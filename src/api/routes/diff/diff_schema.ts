@@ -15,15 +15,11 @@ function partOf(option: CompareOption) {
   return schemas[option.kind].optional().describe(describeOption(option));
 }
 
-function optionParts() {
-  return Object.fromEntries(COMPARE_OPTIONS.map((option) => [option.name, partOf(option)]));
-}
-
 /** The form of POST /v1/diff, for the OpenAPI document. */
 export const formSchema = z
   .strictObject({
     expected: z.file().describe("The expected dump"),
     actual: z.file().describe("The dump to check"),
   })
-  .extend(optionParts())
+  .extend(Object.fromEntries(COMPARE_OPTIONS.map((option) => [option.name, partOf(option)])))
   .meta({ id: "DiffSubmission" });
