@@ -31,8 +31,6 @@ export interface Difference {
   readonly holder: number | null;
   /** For a formatting difference, its `--ignore` name, such as "member order". Otherwise null. */
   readonly form: string | null;
-  /** Whether the value derives from others: a size, count, offset, checksum or metadata. */
-  readonly follows: boolean;
   readonly count: number;
   /** Whether the value is metadata of a packed file, such as its modification time. */
   readonly isMetadata?: true;
@@ -73,8 +71,6 @@ export interface OrderDifference {
   readonly firstLine?: number;
   /** Whether the parts differ only in order: no value is wrong, missing or added. */
   readonly isWhole: boolean;
-  /** The member by which elements were paired; null if by their whole values. */
-  readonly key: string | null;
   /** Whether both files look sorted, each by its own rule. */
   readonly areSorted: boolean;
   /** Whether numeric names are protobuf field numbers. */

@@ -155,13 +155,8 @@ export interface ValueSink {
   punctuation?(punctuation: Punctuation): void;
 }
 
-export type { NumberType };
-
 /** What a format or layout knows about a node. */
 export interface NodeInfo {
-  /** The type's name, such as "u4le". */
-  readonly type?: string;
-  readonly doc?: string;
   /** Records of different variants are compared as whole values, even if their names match. */
   readonly variant?: string;
   /**
@@ -211,12 +206,7 @@ export interface NodeInfo {
    * values differ.
    */
   readonly areDistinctive?: true;
-  /** A derived value: a size, count, offset or checksum. Its difference is reported last. */
-  readonly follows?: true;
-  /**
-   * Metadata of an embedded file, such as its time. Like a derived value it is reported last, even
-   * if it is missing.
-   */
+  /** Metadata of an embedded file, such as its time. It is reported last, even if it is missing. */
   readonly isMetadata?: true;
   /** `--only` can't exclude this node, because its bytes can't be assigned to a field. */
   readonly isAlwaysCompared?: true;

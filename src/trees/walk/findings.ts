@@ -50,7 +50,7 @@ type Writable<T> = { -readonly [name in keyof T]: T[name] };
 /** A listed difference, or null for one that is only counted. */
 type Group = (Writable<Difference> & { readonly others: Path[] }) | null;
 
-const RANKS = { wrong: 0, addedMember: 1, follows: 2, spelling: 3, memberOrder: 4 } as const;
+const RANKS = { wrong: 0, addedMember: 1, metadata: 2, spelling: 3, memberOrder: 4 } as const;
 
 /** Groups, counts and ranks the differ's findings. Builds paths and text only for listed ones. */
 export class FindingCollector {
@@ -115,7 +115,7 @@ export class FindingCollector {
     this.hasOtherPadding ||= inner.hasOtherPadding === true;
     for (const difference of inner.differences) {
       const isElement = !("name" in (difference.path.at(-1) ?? {}));
-      const ranked = this.ranked[rankOf(difference, isElement, difference.follows)] as Difference[];
+      const ranked = this.ranked[rankOf(difference, isElement)] as Difference[];
       const innerOffsets = difference.innerOffsets ?? difference.offsets;
       if (ranked.length < this.listed) ranked.push({ ...difference, offsets, innerOffsets });
     }
@@ -232,8 +232,9 @@ export class FindingCollector {
       expectedNode === NO_NODE
         ? this.actual.about?.(actualNode)
         : this.expected.about?.(expectedNode);
-    const follows = (what === "changed" && about?.follows === true) || about?.isMetadata === true;
-    const ranked = this.ranked[rankOf({ what, form }, place.isElement, follows)] as Difference[];
+    const metadata = about?.isMetadata && { isMetadata: about.isMetadata };
+    const rank = rankOf({ what, form, ...metadata }, place.isElement);
+    const ranked = this.ranked[rank] as Difference[];
     this.total++;
     if (form !== null || what === "moved") this.orderOrFormCount++;
     if (ranked.length === this.listed) return null;
@@ -250,8 +251,7 @@ export class FindingCollector {
       offsets: this.offsetsOf(finding),
       holder: finding.holder ?? null,
       form,
-      follows,
-      ...(about?.isMetadata && { isMetadata: about.isMetadata }),
+      ...metadata,
       ...(mayBeSame && { mayBeSame }),
       count: 1,
       isUniform: true,
@@ -384,12 +384,11 @@ export class FindingCollector {
  * rank last because no value differs.
  */
 function rankOf(
-  { what, form }: Pick<Difference, "what" | "form">,
+  { what, form, isMetadata }: Pick<Difference, "what" | "form" | "isMetadata">,
   isElement: boolean,
-  follows: boolean,
 ): number {
   if (form !== null) return what === "moved" ? RANKS.memberOrder : RANKS.spelling;
-  if (follows) return RANKS.follows;
+  if (isMetadata) return RANKS.metadata;
   return what === "added" && !isElement ? RANKS.addedMember : RANKS.wrong;
 }
 

@@ -1,6 +1,7 @@
 import type { Work, YieldCounter } from "../../base/work.ts";
 import { FULL_SCOPE, type SelectionScope } from "../selection.ts";
-import type { NumberType, Tree, ValueSink } from "../tree.ts";
+import type { NumberType } from "../tolerance.ts";
+import type { Tree, ValueSink } from "../tree.ts";
 
 /** Nodes of at least this size have their hash cached, since every enclosing list needs it. */
 const MIN_CACHED_BYTES = 2048;

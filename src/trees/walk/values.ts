@@ -1,7 +1,7 @@
 import { enlarged } from "../../base/memory.ts";
 import { isPartOfNumbers, NO_PUNCTUATION, type Punctuation } from "../punctuation.ts";
-import { distanceOf, type PairDistance, widerType } from "../tolerance.ts";
-import type { NumberType, Tree, ValueSink } from "../tree.ts";
+import { distanceOf, type NumberType, type PairDistance, widerType } from "../tolerance.ts";
+import type { Tree, ValueSink } from "../tree.ts";
 
 /** Precedes a unit outside 0 to 254, which is stored in the next four bytes. */
 const ESCAPE = 0xff;

@@ -502,7 +502,6 @@ function withByteDifference([expected, actual]: TwoFiles, unpackedDiff: Diff): D
     offsets: [at, at],
     holder: null,
     form: null,
-    follows: false,
     count: 1,
     isUniform: true,
     others: [],

@@ -35,16 +35,13 @@ export function reportedFields(layoutDifferences: LayoutDifferences, max: number
   // Reserve a slot for the first wrong field.
   const maxCauses = isReordered && results.length > 0 ? max - 1 : max;
   const listed = [...causes.slice(0, maxCauses), ...results].slice(0, max);
-  const differences = listed.map((difference) =>
-    differenceOf(layoutDifferences, difference, follows(difference)),
-  );
+  const differences = listed.map((difference) => differenceOf(layoutDifferences, difference));
   return { differences, total, isReordered };
 }
 
 function differenceOf(
   { expected: expectedFields, actual: actualFields }: LayoutDifferences,
   { what, ancestors, key, ...ranges }: LayoutDifference,
-  follows: boolean,
 ): Difference {
   const side = what === "missing" ? "expected" : "actual";
   const fields = side === "expected" ? expectedFields : actualFields;
@@ -68,7 +65,6 @@ function differenceOf(
     ],
     holder: null,
     form: null,
-    follows,
     count: fields.neighbourCount(ranges[side]),
     isUniform: true,
     others: [],

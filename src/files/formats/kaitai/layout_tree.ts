@@ -203,8 +203,6 @@ function kindInfo(
   { isExact }: LayoutFile,
 ): NodeInfo {
   return {
-    ...(leaf?.label !== undefined && { type: leaf.label }),
-    ...(field?.doc != null && { doc: field.doc }),
     ...(ignored !== null && { mayDiffer: ignored }),
     ...(field?.tolerance && !isExact && { tolerance: field.tolerance }),
     ...(isUnused && { variant: leaf?.label ?? "" }),
