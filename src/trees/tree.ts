@@ -170,15 +170,18 @@ export interface NodeInfo {
   readonly isVerbatim?: true;
   /** How a record or list is encoded. Different styles count as a spelling difference. */
   readonly style?: string;
-  /** Describes where other members interrupt this list. A difference counts as "member order". */
+  /**
+   * Where other members interrupt this list. It completes "is written as …", and a difference counts
+   * as "member order".
+   */
   readonly interleaving?: string;
   /** A different order of this list's elements counts as "member order", which can be ignored. */
   readonly isUnordered?: true;
   /** This list's elements are archive entries, and reports call them entries. */
   readonly hasEntries?: true;
   /**
-   * Some of the node's parts lie outside its span. In a broken file, they may lie after the parse
-   * error.
+   * Some of the node's parts lie outside its span, so equal bytes in the span prove nothing. In a
+   * broken file, they may lie after the parse error.
    */
   readonly isScattered?: true;
   /** This is an absent member's default, so omitting it is only a spelling difference. */

@@ -9,6 +9,7 @@ import { type Distance, isWithinTolerance, maxDistance } from "../tolerance.ts";
 import type { Tree } from "../tree.ts";
 import { elementAt, type ListSlice, type TwoLists } from "./elements.ts";
 import { ignoreReason } from "./node_hashes.ts";
+import { spanOf } from "./spans.ts";
 import type { ValueComparer } from "./values.ts";
 
 const UNITS_PER_DIFFERENCE = 8;
@@ -163,18 +164,8 @@ export class IgnoredEnds {
     if (!distances.every((distance) => isWithinTolerance(distance, tolerance))) return null;
     const forms = expected.spelling?.(
       "value",
-      {
-        tree: expected,
-        node: expectedNode,
-        start: expected.start(expectedNode),
-        end: expected.end(expectedNode),
-      },
-      {
-        tree: actual,
-        node: actualNode,
-        start: actual.start(actualNode),
-        end: actual.end(actualNode),
-      },
+      { tree: expected, node: expectedNode, ...spanOf(expected, expectedNode) },
+      { tree: actual, node: actualNode, ...spanOf(actual, actualNode) },
     );
     return forms?.every((form) => form === VALUE_SPELLING) ? distances : null;
   }

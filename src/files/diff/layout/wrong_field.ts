@@ -39,7 +39,7 @@ export interface WrongField {
 
 const SHOWN_BYTES = 16;
 
-type FieldDivergence = { readonly first: Divergence; readonly wrong: WrongField | null };
+export type FieldDivergence = { readonly first: Divergence; readonly wrong: WrongField | null };
 
 /** Describes the first difference of two dumps. `wrong` is null if it isn't in a named field. */
 export function describeWrongField(

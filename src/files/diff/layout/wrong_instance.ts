@@ -6,12 +6,7 @@ import { formatParsedField } from "../../formats/kaitai/naming/format_value.ts";
 import type { ParsedField } from "../../formats/kaitai/walk/parsed_field.ts";
 import { DumpWalk } from "../../formats/kaitai/walk/walk_dump.ts";
 import type { TwoFiles } from "../files_findings.ts";
-import type { WrongField } from "./wrong_field.ts";
-
-interface WrongInstance {
-  readonly first: Divergence;
-  readonly wrong: WrongField;
-}
+import type { FieldDivergence } from "./wrong_field.ts";
 
 /**
  * Names a difference in bytes that only a Kaitai instance describes; null if no instance covers
@@ -21,7 +16,7 @@ export function* findWrongInstance(
   layout: LayoutFile,
   [expected, actual]: TwoFiles,
   first: Divergence,
-): Work<WrongInstance | null> {
+): Work<FieldDivergence | null> {
   const { offset } = first;
   const inExpected = yield* findInstanceField(
     layout,

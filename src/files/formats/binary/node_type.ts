@@ -1,7 +1,9 @@
+import { areEqual } from "../../../base/bytes.ts";
 import type { Compression } from "../../../base/decompressor.ts";
+import type { NodeInfo } from "../../../trees/tree.ts";
 
 /** The properties shared by all nodes of one kind. */
-export interface NodeType {
+export interface NodeType extends NodeInfo {
   /** Absent for a value. */
   readonly shape?: "record" | "list";
   /**
@@ -11,44 +13,13 @@ export interface NodeType {
    * first.
    */
   readonly style?: string;
-  /**
-   * Where other members interrupt this list. It completes "is written as …", and
-   * `--ignore 'member order'` covers it.
-   */
-  readonly interleaving?: string;
   /** A label shown before the value, such as "[0]". Nodes with different variants always differ. */
   readonly variant?: string;
-  /**
-   * If the type is a guess: the value under another possible type. Two nodes that agree here may be
-   * equal.
-   */
-  readonly alternativeValue?: string;
   /** The `--ignore` name for a difference in style. The default is "value spelling". */
   readonly form?: string;
-  /** The value is compared byte for byte. */
-  readonly isVerbatim?: true;
   /** The value's bytes are UTF-8. */
   readonly isText?: true;
   readonly float?: "f4" | "f8";
-  /** The member that identifies this list's elements. */
-  readonly key?: string;
-  /** For a numbered key such as `a (2nd)`: the key that it repeats, as shown. */
-  readonly repeats?: string;
-  /** The list is unordered, like a map, so `--ignore 'member order'` covers its order. */
-  readonly isUnordered?: true;
-  /** This list is the content of an archive. */
-  readonly hasEntries?: true;
-  /**
-   * The value is the default for an absent field, so writing or omitting it is only a spelling
-   * difference.
-   */
-  readonly isDefault?: true;
-  /** Writers omit this node when it is zero or an empty list. */
-  readonly isImplicit?: true;
-  /** Some of its parts lie outside its span, so equal bytes in the span prove nothing. */
-  readonly isScattered?: true;
-  /** File metadata, such as a time or mode. It is reported after differences in content. */
-  readonly isMetadata?: true;
 }
 
 /**
@@ -78,9 +49,20 @@ export interface PackedFile {
 }
 
 /** Content that several nodes share. `equals` caches its results, since each node calls it. */
-export interface SharedContent {
+export class SharedContent {
   readonly bytes: Uint8Array;
-  equals(other: SharedContent): boolean;
+  private results: Map<SharedContent, boolean> | undefined;
+
+  constructor(bytes: Uint8Array) {
+    this.bytes = bytes;
+  }
+
+  equals(other: SharedContent): boolean {
+    this.results ??= new Map();
+    const result = this.results.get(other) ?? areEqual(this.bytes, other.bytes);
+    this.results.set(other, result);
+    return result;
+  }
 }
 
 /**

@@ -1,7 +1,6 @@
-import { areEqual } from "../../../base/bytes.ts";
 import { LIMITS } from "../../../base/limits.ts";
 import { DecodeLimitError } from "./decode_error.ts";
-import type { SharedContent } from "./node_type.ts";
+import { SharedContent } from "./node_type.ts";
 
 /**
  * The contents of an archive's entries so far. A hard link has the content of the earlier entry
@@ -20,7 +19,7 @@ export class HardLinkTargets {
   }
 
   add(name: string, content: Uint8Array | SharedContent): void {
-    this.byName.set(name, content instanceof Uint8Array ? new Target(content) : content);
+    this.byName.set(name, content instanceof Uint8Array ? new SharedContent(content) : content);
   }
 
   get(name: string): SharedContent | undefined {
@@ -32,21 +31,5 @@ export class HardLinkTargets {
     this.bytesLeft -= bytes.length;
     if (this.bytesLeft < 0) throw new DecodeLimitError(0, "its hard links repeat too many bytes");
     return bytes;
-  }
-}
-
-class Target implements SharedContent {
-  readonly bytes: Uint8Array;
-  private results: Map<SharedContent, boolean> | undefined;
-
-  constructor(bytes: Uint8Array) {
-    this.bytes = bytes;
-  }
-
-  equals(other: SharedContent): boolean {
-    this.results ??= new Map();
-    const result = this.results.get(other) ?? areEqual(this.bytes, other.bytes);
-    this.results.set(other, result);
-    return result;
   }
 }

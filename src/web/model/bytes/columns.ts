@@ -1,4 +1,5 @@
 import { binarySearch } from "../../../base/search.ts";
+import type { AlignedRange } from "../../../trees/edit_script.ts";
 
 /**
  * Puts two dumps side by side as one sequence of cells. A cell holds a byte from each dump, or a
@@ -9,12 +10,7 @@ import { binarySearch } from "../../../base/search.ts";
  * A byte range in each dump. Together, the segments cover both dumps. A size of 0 means that this
  * dump has a gap here.
  */
-export interface Segment {
-  readonly expected_offset: number;
-  readonly actual_offset: number;
-  readonly expected_size: number;
-  readonly actual_size: number;
-}
+export type Segment = Omit<AlignedRange, "kind">;
 
 /** A segment with the index of its first cell. */
 export type ColumnRun = Segment & { readonly cell: number };
