@@ -235,3 +235,25 @@ export type Expression =
       readonly name: string;
       readonly args: readonly Expression[];
     };
+
+export function operandsOf(expression: Expression): readonly Expression[] {
+  switch (expression.kind) {
+    case "list":
+      return expression.items;
+    case "joined":
+      return expression.parts;
+    case "unary":
+    case "cast":
+      return [expression.of];
+    case "binary":
+      return [expression.left, expression.right];
+    case "choice":
+      return [expression.condition, expression.yes, expression.no];
+    case "index":
+      return [expression.of, expression.index];
+    case "member":
+      return [expression.of, ...expression.args];
+    default:
+      return [];
+  }
+}

@@ -1,8 +1,14 @@
 import { plural } from "../../../../base/text/plural.ts";
 import type { Work, YieldCounter } from "../../../../base/work.ts";
 import { refuse, type SourceLocation } from "../../../../base/yaml/layout_error.ts";
-import type { Expression } from "../expressions/parse_expression.ts";
-import type { FieldType, LayoutField, LayoutType } from "./field_type.ts";
+import { type Expression, operandsOf } from "../expressions/parse_expression.ts";
+import {
+  expressionsOfRule,
+  type FieldType,
+  type LayoutField,
+  type LayoutType,
+  possibleTypes,
+} from "./field_type.ts";
 import { findEnum, type LayoutNames, mainOf } from "./layout_names.ts";
 
 /** The cost of reading or checking one type or field of a layout, in work units. */
@@ -11,8 +17,9 @@ export const UNITS_PER_PART = 20;
 /** Rejects a layout that uses undefined names, before any dump is read. */
 export function* checkNames(names: LayoutNames, counter: YieldCounter): Work<void> {
   const { files } = names;
-  const checkType = (type: FieldType, field: LayoutField, from: LayoutType): void => {
-    if (type.kind === "own") {
+  const checkArguments = (field: LayoutField, from: LayoutType): void => {
+    for (const type of possibleTypes(field.type)) {
+      if (type.kind !== "own") continue;
       const { params, name } = names.typeOf(type.path, from, field);
       const argumentCount = type.args.length;
       if (argumentCount !== params.length) {
@@ -22,14 +29,11 @@ export function* checkNames(names: LayoutNames, counter: YieldCounter): Work<voi
         );
       }
     }
-    if (type.kind !== "switch") return;
-    for (const [, caseType] of type.cases) checkType(caseType, field, from);
-    if (type.other !== null) checkType(type.other, field, from);
   };
   function* check(type: LayoutType): Work<void> {
     checkUniqueNames(type);
     for (const field of type.fields) {
-      checkType(field.type, field, type);
+      checkArguments(field, type);
       if (field.enum !== null) names.enumOf(field.enum, type, field);
       if (field.key !== null) checkKey(field.key, field, type, names);
       for (const expression of expressionsOf(field)) {
@@ -96,7 +100,7 @@ function checkExpression(
       refuse(place, `unknown enum value ${path.join("::")}`);
     }
   }
-  for (const part of partsOf(expression)) checkExpression(part, type, place, files);
+  for (const part of operandsOf(expression)) checkExpression(part, type, place, files);
 }
 
 /**
@@ -114,32 +118,8 @@ function hasMember(type: LayoutType, name: string): boolean {
   return known.has(name);
 }
 
-function partsOf(expression: Expression): readonly Expression[] {
-  switch (expression.kind) {
-    case "list":
-      return expression.items;
-    case "joined":
-      return expression.parts;
-    case "unary":
-    case "cast":
-      return [expression.of];
-    case "binary":
-      return [expression.left, expression.right];
-    case "choice":
-      return [expression.condition, expression.yes, expression.no];
-    case "index":
-      return [expression.of, expression.index];
-    case "member":
-      return [expression.of, ...expression.args];
-    default:
-      return [];
-  }
-}
-
 function expressionsOf({ condition, repeat, valid, type }: LayoutField): Expression[] {
-  const rules = valid.flatMap((rule) =>
-    rule.kind === "one-of" ? rule.rules : rule.kind === "in-enum" ? [] : [rule.rule],
-  );
+  const rules = valid.flatMap(expressionsOfRule);
   const others = [condition, repeat?.kind === "to-end" ? null : (repeat?.rule ?? null)];
   return [...others.filter((expression) => expression !== null), ...rules, ...expressionsIn(type)];
 }

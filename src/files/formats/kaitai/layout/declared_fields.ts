@@ -1,7 +1,6 @@
 import { LIMITS } from "../../../../base/limits.ts";
-import { LayoutError } from "../../../../base/yaml/layout_error.ts";
-import { type LayoutField, type LayoutType, possibleTypes } from "./field_type.ts";
-import { findType } from "./layout_names.ts";
+import { type LayoutType, possibleTypes } from "./field_type.ts";
+import { findInstance, findType } from "./layout_names.ts";
 import type { LayoutFile } from "./read_layout.ts";
 
 /** A field that a dump may have. A switch yields one per possible type. */
@@ -26,7 +25,8 @@ export function listDeclaredFields({ main, files }: LayoutFile): DeclaredField[]
   function addStructure(structure: LayoutType, prefix: string, outerRow: string | null): void {
     enclosing.add(structure);
     seen.add(structure);
-    for (const field of [...structure.fields, ...readPlacedFields(structure)]) {
+    const placed = structure.placed.flatMap((name) => findInstance(structure, name)?.field ?? []);
+    for (const field of [...structure.fields, ...placed]) {
       const path = `${prefix}${field.id}${field.repeat === null ? "" : "[]"}`;
       const culprit = field.culprit ?? outerRow;
       for (const type of possibleTypes(field.type)) {
@@ -53,16 +53,4 @@ export function listDeclaredFields({ main, files }: LayoutFile): DeclaredField[]
 
   addStructure(main, "", null);
   return declared;
-}
-
-/** Reads the instances that have a `pos`. Skips invalid ones, as reading a dump does. */
-function readPlacedFields({ placed, instances }: LayoutType): LayoutField[] {
-  return placed.flatMap((name) => {
-    try {
-      return instances.get(name)?.().field ?? [];
-    } catch (error) {
-      if (error instanceof LayoutError) return [];
-      throw error;
-    }
-  });
 }

@@ -1,7 +1,7 @@
-import { LayoutError } from "../../../../base/yaml/layout_error.ts";
 import type { Expression } from "../expressions/parse_expression.ts";
 import type { FieldKind } from "./field_kinds.ts";
-import type { FieldType, LayoutInstance, LayoutType } from "./field_type.ts";
+import type { FieldType } from "./field_type.ts";
+import { findInstance } from "./layout_names.ts";
 import { type LayoutFile, typesIn } from "./read_layout.ts";
 
 /** Kaitai Struct can't declare a checksum, so checksums are recognised by name. */
@@ -19,13 +19,13 @@ export function derivedFieldTest({ files }: LayoutFile): (kind: FieldKind) => bo
         field.repeat?.kind === "count" ? field.repeat.rule : null,
         ...sizesOf(field.type),
       ]),
-      ...type.placed.map((name) => instanceOf(type, name)?.pos ?? null),
+      ...type.placed.map((name) => findInstance(type, name)?.pos ?? null),
     ];
     for (const rule of rules) {
       const name = rule && onlyName(rule);
       if (name === null) continue;
       // If the name is an instance computed from one field, that field is the derived one.
-      const value = instanceOf(type, name)?.value ?? null;
+      const value = findInstance(type, name)?.value ?? null;
       names.add((value && onlyName(value)) ?? name);
     }
   }
@@ -39,16 +39,6 @@ export function derivedFieldTest({ files }: LayoutFile): (kind: FieldKind) => bo
 function sizesOf(type: FieldType): (Expression | null)[] {
   if (type.kind === "switch") return type.cases.flatMap(([, caseType]) => sizesOf(caseType));
   return "extent" in type ? [type.extent?.size ?? null] : [];
-}
-
-/** Looks up an instance; null if it is missing or invalid. Unused instances may be invalid. */
-function instanceOf({ instances }: LayoutType, name: string): LayoutInstance | null {
-  try {
-    return instances.get(name)?.() ?? null;
-  } catch (error) {
-    if (error instanceof LayoutError) return null;
-    throw error;
-  }
 }
 
 /**

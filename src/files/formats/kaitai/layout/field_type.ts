@@ -19,11 +19,7 @@ export const IGNORE_LEFTOVER_KEY = "-assay-ignore-after-terminator";
 
 /** Whether a field of this type may have bytes after its terminator. */
 export function mayHaveLeftover(type: FieldType): boolean {
-  if (type.kind === "switch") {
-    return [...type.cases.map(([, caseType]) => caseType), type.other].some(
-      (caseType) => caseType !== null && mayHaveLeftover(caseType),
-    );
-  }
+  if (type.kind === "switch") return possibleTypes(type).some(mayHaveLeftover);
   if (type.kind !== "text" && type.kind !== "bytes") return false;
   const { terminator, size, isToEnd } = type.extent;
   return terminator !== null && (size !== null || isToEnd);
@@ -82,6 +78,10 @@ export type ValidRule =
   | { readonly kind: "one-of"; readonly rules: readonly Expression[] }
   | { readonly kind: "in-enum" };
 
+export function expressionsOfRule(valid: ValidRule): readonly Expression[] {
+  return "rule" in valid ? [valid.rule] : "rules" in valid ? valid.rules : [];
+}
+
 export type FieldRepeat =
   { readonly kind: "to-end" } | { readonly kind: "count" | "until"; readonly rule: Expression };
 
@@ -124,7 +124,6 @@ export interface LayoutInstance extends SourceLocation {
 
 /** Values beyond 2^53 are bigints; all others are numbers. */
 export interface LayoutEnum {
-  readonly name: string;
   readonly members: ReadonlyMap<string, number | bigint>;
   readonly names: ReadonlyMap<number | bigint, string>;
 }

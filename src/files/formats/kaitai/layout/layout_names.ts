@@ -1,6 +1,6 @@
 import { didYouMean } from "../../../../base/text/near_names.ts";
-import { refuse, type SourceLocation } from "../../../../base/yaml/layout_error.ts";
-import type { LayoutEnum, LayoutType } from "./field_type.ts";
+import { LayoutError, refuse, type SourceLocation } from "../../../../base/yaml/layout_error.ts";
+import type { LayoutEnum, LayoutInstance, LayoutType } from "./field_type.ts";
 
 const FOREIGN_NUMBER_TYPE = /^(u|s|i|f|uint|sint|int|float)(8|16|32|64)(?:_t)?(le|be)?$/;
 
@@ -91,4 +91,14 @@ export function mainOf(type: LayoutType): LayoutType {
   let at = type;
   while (at.outer !== null) at = at.outer;
   return at;
+}
+
+/** Looks up an instance; null if it is missing or invalid. Unused instances may be invalid. */
+export function findInstance({ instances }: LayoutType, name: string): LayoutInstance | null {
+  try {
+    return instances.get(name)?.() ?? null;
+  } catch (error) {
+    if (error instanceof LayoutError) return null;
+    throw error;
+  }
 }

@@ -1,4 +1,5 @@
 import { LIMITS } from "../../../../base/limits.ts";
+import { once } from "../../../../base/once.ts";
 import { toNumberIfSafe } from "../../../../base/safe_integer.ts";
 import { finished, type Work, YieldCounter } from "../../../../base/work.ts";
 import { refuse, type SourceLocation } from "../../../../base/yaml/layout_error.ts";
@@ -16,6 +17,7 @@ import {
   expressionOf,
   type FieldDefaults,
   nameOfEnum,
+  optionalExpression,
   readEncoding,
   readField,
 } from "../walk/read_field.ts";
@@ -165,8 +167,6 @@ function* readType(
     if (counter.shouldYieldAfter(UNITS_PER_PART)) yield;
   }
   const instances = readYamlMap(entries.get("instances"), "instances");
-  const withKey = (key: string) =>
-    [...instances].filter(([name, node]) => readYamlMap(node, name).has(key)).map(([name]) => name);
   const type: LayoutType = {
     name: outer === null && id !== undefined ? readYamlString(id, "id") : fallback,
     outer,
@@ -179,7 +179,9 @@ function* readType(
     encoding: defaults.encoding,
     endian: computedEndian(meta.get("endian"), warn),
     shown: parseDisplayTemplate(entries.get("-webide-representation"), fields, instances),
-    placed: withKey("pos"),
+    placed: [...instances.keys()].filter((name) =>
+      readYamlMap(instances.get(name), name).has("pos"),
+    ),
     instances: instancesOf(instances, defaults),
   };
   for (const [name, node] of readYamlMap(entries.get("types"), "types")) {
@@ -278,7 +280,7 @@ function enumsOf(node: YamlNode | undefined, warn: Warn): ReadonlyMap<string, La
       members.set(member, number);
       names.set(number, member);
     }
-    enums.set(nameOf(name, values), { name, members, names });
+    enums.set(nameOf(name, values), { members, names });
   }
   return enums;
 }
@@ -292,21 +294,15 @@ function instancesOf(
     const members = readYamlMap(node, name);
     if (members.has("value")) checkKeys(name, members, KEYS.value, defaults.warn);
     else checkFieldKeys(name, members, true, defaults.warn);
-    let known: LayoutInstance | null = null;
-    instances.set(name, () => {
-      known ??= instanceOf(name, node, defaults);
-      return known;
-    });
+    const read = once(() => instanceOf(name, node, defaults));
+    instances.set(name, read);
   }
   return instances;
 }
 
 function instanceOf(name: string, node: YamlNode, defaults: FieldDefaults): LayoutInstance {
   const members = readYamlMap(node, name);
-  const at = (key: string) => {
-    const valueNode = members.get(key);
-    return valueNode === undefined ? null : expressionOf(valueNode, key);
-  };
+  const at = (key: string) => optionalExpression(members, key);
   const place: SourceLocation = { file: node.file, line: node.line };
   const value = at("value");
   return {

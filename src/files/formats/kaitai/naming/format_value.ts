@@ -1,4 +1,5 @@
 import { hex } from "../../../../base/hex.ts";
+import { utf8Bytes } from "../../../../base/utf8_bytes.ts";
 import { shortestFloat32, utf8Text } from "../../../../dumps/layout/value.ts";
 import { describeLayoutValue, isIntegerValue } from "../expressions/arithmetic.ts";
 import { EnumValue, FloatValue, type LayoutValue } from "../expressions/layout_value.ts";
@@ -15,15 +16,13 @@ export function jsonOf(value: LayoutValue): string {
   return isIntegerValue(value) ? String(value) : JSON.stringify(value);
 }
 
-const ENCODER = new TextEncoder();
-
 /**
  * A field's value for people to read. Text has no quotes, and invisible characters are shown as
  * `\xNN`.
  */
 export function formatLayoutValue(value: LayoutValue): string {
   if (isIntegerValue(value)) return String(value);
-  if (typeof value === "string") return utf8Text(ENCODER.encode(value));
+  if (typeof value === "string") return utf8Text(utf8Bytes(value));
   if (value instanceof Uint8Array) return hex(value);
   if (value instanceof EnumValue) return `${value.name ?? "unknown"} (${value.value})`;
   if (value instanceof FloatValue) return formatFloat(value);

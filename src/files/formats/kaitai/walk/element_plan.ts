@@ -2,7 +2,12 @@ import type { DumpExpressions } from "../expressions/dump_expressions.ts";
 import type { LayoutValue, ParsedStruct } from "../expressions/layout_value.ts";
 import type { Expression } from "../expressions/parse_expression.ts";
 import type { FieldKind } from "../layout/field_kinds.ts";
-import type { FieldType, LayoutField, LayoutType, ValidRule } from "../layout/field_type.ts";
+import {
+  expressionsOfRule,
+  type FieldType,
+  type LayoutField,
+  type LayoutType,
+} from "../layout/field_type.ts";
 import { mainOf } from "../layout/layout_names.ts";
 import { ExpressionCache, type ExpressionInput, keyAt, namesIn } from "./expression_cache.ts";
 
@@ -234,7 +239,7 @@ export class ElementPlans {
     if (valid.length === 0) return plan;
     const isValid = (self: ParsedStruct) =>
       expressions.isValid(self, field, -1, this.valueOf(plan));
-    plan.valid = this.results(plan, valid.flatMap(rulesOf), isValid, [markAsInput(plan)]);
+    plan.valid = this.results(plan, valid.flatMap(expressionsOfRule), isValid, [markAsInput(plan)]);
     return plan;
   }
 
@@ -338,8 +343,4 @@ function markAsInput(plan: FieldPlan): FieldPlan {
   if (type.kind === "own" || type.kind === "switch" || repeat !== null) throw new CannotPlan();
   plan.isNeeded = true;
   return plan;
-}
-
-function rulesOf(valid: ValidRule): readonly Expression[] {
-  return "rule" in valid ? [valid.rule] : "rules" in valid ? valid.rules : [];
 }

@@ -1,6 +1,6 @@
 import { DumpParseError } from "../expressions/dump_expressions.ts";
 import { EnumValue, type LayoutValue, type ParsedStruct } from "../expressions/layout_value.ts";
-import type { Expression } from "../expressions/parse_expression.ts";
+import { type Expression, operandsOf } from "../expressions/parse_expression.ts";
 
 export interface ExpressionInput {
   /** A cache key that is equal only for equal values; undefined if the value can't be cached. */
@@ -59,30 +59,11 @@ export class ExpressionCache<Result> {
 
 /** The names in an expression, each with the members that follow it: `_root.header.version`. */
 export function namesIn(rule: Expression): string[][] {
-  switch (rule.kind) {
-    case "name":
-      return [[rule.name]];
-    case "member": {
-      const of = namesIn(rule.of);
-      const names = isName(rule.of) ? [[...(of[0] ?? []), rule.name], ...of.slice(1)] : of;
-      return [...names, ...rule.args.flatMap(namesIn)];
-    }
-    case "list":
-      return rule.items.flatMap(namesIn);
-    case "joined":
-      return rule.parts.flatMap(namesIn);
-    case "unary":
-    case "cast":
-      return namesIn(rule.of);
-    case "binary":
-      return [rule.left, rule.right].flatMap(namesIn);
-    case "choice":
-      return [rule.condition, rule.yes, rule.no].flatMap(namesIn);
-    case "index":
-      return [rule.of, rule.index].flatMap(namesIn);
-    default:
-      return [];
-  }
+  if (rule.kind === "name") return [[rule.name]];
+  if (rule.kind !== "member") return operandsOf(rule).flatMap(namesIn);
+  const of = namesIn(rule.of);
+  const names = isName(rule.of) ? [[...(of[0] ?? []), rule.name], ...of.slice(1)] : of;
+  return [...names, ...rule.args.flatMap(namesIn)];
 }
 
 function isName(rule: Expression): boolean {

@@ -35,20 +35,16 @@ export class PlacedInstances {
   private readonly named: NamedBytes;
   /** Whether all bytes of the last field had been read before. */
   private isRepeated = false;
-  private readonly unreadable: string[] = [];
+  /** The error messages of unreadable instances. */
+  readonly parseErrors: string[] = [];
   isBegun = false;
 
   constructor(bytes: number) {
     this.named = new NamedBytes(bytes);
   }
 
-  /** The error messages of unreadable instances. */
-  get parseErrors(): readonly string[] {
-    return this.unreadable;
-  }
-
   addParseError(message: string): void {
-    if (this.unreadable.length < MAX_PARSE_ERRORS) this.unreadable.push(message);
+    if (this.parseErrors.length < MAX_PARSE_ERRORS) this.parseErrors.push(message);
   }
 
   /**

@@ -1,3 +1,4 @@
+import { utf8Bytes } from "../../../../base/utf8_bytes.ts";
 import { refuse, type SourceLocation } from "../../../../base/yaml/layout_error.ts";
 import {
   flagOf,
@@ -43,7 +44,7 @@ export function expressionOf(node: YamlNode, what: string): Expression {
   return parseExpression(text.trim(), node);
 }
 
-function optionalExpression(members: Members, key: string): Expression | null {
+export function optionalExpression(members: Members, key: string): Expression | null {
   const node = members.get(key);
   return node === undefined ? null : expressionOf(node, key);
 }
@@ -320,8 +321,6 @@ function unitOf(encoding: string): number {
   return Number(bits) / 8;
 }
 
-const ENCODER = new TextEncoder();
-
 /**
  * Converts a constant such as `PACK`, `[0x50, 65, CK]` or `0x0a` to bytes. Unquoted numbers are
  * single bytes, and the rest is UTF-8.
@@ -332,7 +331,7 @@ function bytesOf(node: YamlNode): Uint8Array {
   }
   const text = readYamlString(node, "a constant");
   const number = node.kind === "text" && !node.isQuoted ? wholeNumberOf(text) : null;
-  if (number === null) return ENCODER.encode(text);
+  if (number === null) return utf8Bytes(text);
   if (number < 0n || number > 255n) refuse(node, `${text} isn't a byte; use 0 to 255, or quote it`);
   return Uint8Array.of(Number(number));
 }
