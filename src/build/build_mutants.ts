@@ -34,7 +34,6 @@ const ENTRIES = ["parameters.ts", "run.ts"];
 
 export interface InstrumentedSources {
   readonly mutations: readonly InstrumentedMutation[];
-  readonly regions: number;
   /** The modules' texts, by their paths in the lab's generated folder. */
   readonly modules: ReadonlyMap<string, string>;
 }
@@ -126,7 +125,7 @@ export async function instrumentLab(lab: string): Promise<InstrumentedSources> {
   }
   modules.set("switch.js", switchModule(state));
   modules.set("index.js", indexModule(lab, state.mutations));
-  return { mutations: state.mutations, regions: state.regions + 1, modules };
+  return { mutations: state.mutations, modules };
 }
 
 function readSource(path: string): string {

@@ -29,15 +29,9 @@ function isLong(bytes: Uint8Array): boolean {
   return bytes.length > MAX_EXCERPT_BYTES || losslessText(bytes).length > MAX_EXCERPT_BYTES;
 }
 
-/**
- * Returns excerpts of two texts around their first difference, and the length of their common
- * prefix in bytes.
- */
-export function excerpts(
-  a: Uint8Array,
-  b: Uint8Array,
-): { readonly texts: readonly [string, string]; readonly equal: number } {
+/** Returns excerpts of two texts around their first difference. */
+export function excerpts(a: Uint8Array, b: Uint8Array): readonly [string, string] {
   const equal = firstDifference(a, b);
   const from = isLong(a) || isLong(b) ? Math.max(0, equal - EQUAL_BYTES_SHOWN) : 0;
-  return { texts: [excerpt(a, from), excerpt(b, from)], equal };
+  return [excerpt(a, from), excerpt(b, from)];
 }

@@ -17,8 +17,6 @@ export interface FlagRow {
   readonly cells: readonly string[];
   /** All cells, in file order. */
   readonly written: readonly string[];
-  /** Whether the line has several cells. If not, it may use a separator that wasn't recognised. */
-  readonly isDivided: boolean;
 }
 
 export interface FlagTable {
@@ -86,7 +84,7 @@ export function readFlagTable(
       const what = separator === "," ? "comma" : "semicolon";
       refuse(line, `more cells than expected; quote any cell that contains a ${what}`);
     }
-    return { line, cells: [flags, ...others], written: cells, isDivided: cells.length > 1 };
+    return { line, cells: [flags, ...others], written: cells };
   });
   const isInferred = markdown !== null || hasBackticks || inferred !== null;
   return { rows, heading, doubt, separator: markdown ? "|" : (separator ?? "\t"), isInferred };

@@ -40,7 +40,8 @@ export function quotedFlags(
 /** Explains why a line may be a heading or have mistyped flags; null if it is unambiguous. */
 export function findAmbiguity(row: FlagRow, rows: readonly FlagRow[]): string | null {
   const [flags = ""] = row.cells;
-  const [, sign = "", after = ""] = TAB_SUBSTITUTE.exec(row.isDivided ? "" : flags) ?? [];
+  // A line with one cell may use a separator that wasn't recognised.
+  const [, sign = "", after = ""] = TAB_SUBSTITUTE.exec(row.written.length > 1 ? "" : flags) ?? [];
   if (sign.startsWith(",")) {
     return `found a comma before ${after}; expected a tab. If ${after} is part of the flags, add a tab and a name after it`;
   }

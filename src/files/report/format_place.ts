@@ -136,8 +136,7 @@ function placeOfLine(
   const none = new Uint8Array(0);
   const texts = escapePair(
     contents,
-    excerpts(lacks("added") ? none : inExpected.text, lacks("missing") ? none : inActual.text)
-      .texts,
+    excerpts(lacks("added") ? none : inExpected.text, lacks("missing") ? none : inActual.text),
   );
   const mask = LineMask.of(masks);
   const masked = (rest: Uint8Array) => mask?.apply(rest) ?? rest;

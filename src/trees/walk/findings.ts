@@ -296,7 +296,7 @@ export class FindingCollector {
     if (actualNode === NO_NODE) return [this.sideOf(expected, expectedNode), null];
     if (spans !== undefined) {
       const [expectedSpan, actualSpan] = spans;
-      const { texts } = excerpts(
+      const texts = excerpts(
         expected.bytes.subarray(expectedSpan.start, expectedSpan.end),
         actual.bytes.subarray(actualSpan.start, actualSpan.end),
       );

@@ -40,8 +40,8 @@ export function PairProgress({
   percent: number | null;
   isDecoded: boolean;
 }) {
-  const at = useMemo(() => firstDifference(a.bytes, b.bytes) ?? -1, [a, b]);
-  const isShown = percent === null && at >= 0 && !isDecoded;
+  const at = useMemo(() => firstDifference(a.bytes, b.bytes), [a, b]);
+  const isShown = percent === null && !isDecoded;
   const isLarge = Math.max(a.bytes.length, b.bytes.length) > LIMITS.shown_dump_bytes;
   const sides = useMemo(
     () => isLarge && isShown && sidesAround(at, a.bytes, b.bytes, null),

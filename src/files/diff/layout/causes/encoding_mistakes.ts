@@ -18,7 +18,7 @@ import { DumpWalk } from "../../../formats/kaitai/walk/walk_dump.ts";
 import { countTypes } from "./counted_types.ts";
 import type { FilesCause } from "./files_cause.ts";
 import { GuessChecker } from "./guess.ts";
-import { guessWidths } from "./guess_numbers.ts";
+import { candidateWidths, guessWidth } from "./guess_numbers.ts";
 import { guessPadding } from "./guess_padding.ts";
 import { guessTextEnds } from "./guess_text_ends.ts";
 
@@ -32,7 +32,7 @@ export function* findEncodingMistake(
   const types = countTypes(fields);
   const holders = [...new Set(types.map(({ within }) => within))];
   const guesses = [
-    ...guessWidths(types, more),
+    ...candidateWidths(types, more).map(guessWidth),
     ...guessTextEnds(types, more),
     // Don't guess padding if any elements were skipped as equal: padding would have shifted them.
     ...(more > 0 && fields.skipped.length === 0 ? guessPadding(holders, kinds.layout.names) : []),

@@ -29,16 +29,12 @@ export function candidateWidths(types: readonly CountedType[], more: number): Wi
   });
 }
 
-export function guessWidths(types: readonly CountedType[], more: number): CauseGuess[] {
-  return candidateWidths(types, more).map(guessWidth);
-}
-
 /** The type's label at another width: `u4le` for `u2le` and width 4. */
 export function labelOf({ label, isLittleEndian }: NumericFieldType, width: number): string {
   return `${label.charAt(0)}${width}${width === 1 ? "" : isLittleEndian ? "le" : "be"}`;
 }
 
-function guessWidth({ group, type, width }: WidthCandidate): CauseGuess {
+export function guessWidth({ group, type, width }: WidthCandidate): CauseGuess {
   const types = new Set<PlainType>(group.map((counted) => counted.type));
   // Require that some value fits the narrower type. Otherwise lost bytes are the likelier cause.
   let anyValueFits = type.kind === "float" || width > type.bytes;

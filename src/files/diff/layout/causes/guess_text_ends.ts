@@ -1,4 +1,4 @@
-import type { LayoutField, LayoutType } from "../../../formats/kaitai/layout/field_type.ts";
+import type { LayoutField } from "../../../formats/kaitai/layout/field_type.ts";
 import type { ParsedField } from "../../../formats/kaitai/walk/parsed_field.ts";
 import { type CountedType, pathsOf } from "./counted_types.ts";
 import type { CauseGuess } from "./guess.ts";
@@ -27,26 +27,21 @@ function hasFixedSize({ size, isToEnd }: { size: unknown; isToEnd: boolean }): b
   return isToEnd || (size !== null && (size as { kind: string }).kind === "value");
 }
 
-/** A field that gives the length of a string in the same structure. */
-interface LengthField {
-  readonly field: LayoutField;
-  readonly within: LayoutType;
-}
-
-function lengthFieldOf({ type, within }: CountedType): LengthField[] {
+/** The field that gives the length of a string in the same structure, if there is one. */
+function lengthFieldOf({ type, within }: CountedType): LayoutField[] {
   const size = type.kind === "text" ? type.extent.size : null;
   if (size?.kind !== "name") return [];
   const field = within.fields.find(({ id }) => id === size.name);
-  return field?.type.kind === "integer" ? [{ field, within }] : [];
+  return field?.type.kind === "integer" ? [field] : [];
 }
 
 function guessTerminator(
   group: readonly CountedType[],
   change: 1 | -1,
-  lengths: readonly LengthField[],
+  lengths: readonly LayoutField[],
 ): CauseGuess {
   const texts = new Set(group.map(({ type }) => type));
-  const counts = new Set(lengths.map(({ field }) => field));
+  const counts = new Set(lengths);
   // A missing NUL is only possible if every expected string ends in one.
   let haveAllEnds = true;
   return {
