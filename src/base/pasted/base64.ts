@@ -1,3 +1,4 @@
+import { fromBase64Url } from "../base64.ts";
 import {
   type ByteNotation,
   beforeEllipsis,
@@ -52,16 +53,9 @@ export const BASE64: ByteNotation = {
         "the base64 ends in the middle of a byte; a digit may be missing or wrong",
       );
     }
-    const characters = atob(inPlainAlphabet(digits));
-    const bytes = new Uint8Array(characters.length);
-    for (let i = 0; i < bytes.length; i++) bytes[i] = characters.charCodeAt(i);
-    return bytes;
+    return fromBase64Url(digits) as Uint8Array;
   },
 };
-
-function inPlainAlphabet(digits: string): string {
-  return digits.replaceAll("-", "+").replaceAll("_", "/");
-}
 
 /**
  * Whether the digits end on a whole byte, with zeros in the spare bits. Allowing nonzero bits would
@@ -69,6 +63,6 @@ function inPlainAlphabet(digits: string): string {
  */
 function endsOnByte(digits: string): boolean {
   const spareBits = (6 * digits.length) % 8;
-  const last = DIGITS.indexOf(inPlainAlphabet(digits.slice(-1)));
+  const last = DIGITS.indexOf(digits.slice(-1).replace("-", "+").replace("_", "/"));
   return spareBits < 6 && last % (1 << spareBits) === 0;
 }

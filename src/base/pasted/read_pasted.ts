@@ -1,3 +1,4 @@
+import { toBase64 } from "../base64.ts";
 import { hex } from "../hex.ts";
 import { InputText } from "../text/input_text.ts";
 import { BASE64 } from "./base64.ts";
@@ -142,8 +143,7 @@ export function textIn(bytes: Uint8Array): string | null {
  */
 export function inOneLine(text: string, notation: ByteNotation, bytes: Uint8Array): string {
   const line = text.trim().replace(/\s+/g, " ");
-  if (notation === BASE64)
-    return `base64:${btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""))}`;
+  if (notation === BASE64) return `base64:${toBase64(bytes)}`;
   if (bytes.length === 0) return "b''";
   if (notation === HEX_DIGITS || notation === HEX_DUMP) return `0x${hex(bytes)}`;
   if (notation === STRING_LITERAL)

@@ -1,3 +1,4 @@
+import { areEqualSpans } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { EQUAL_BYTES_SHOWN, excerpts } from "../../base/text/excerpt.ts";
 import {
@@ -349,10 +350,7 @@ export class FindingCollector {
       const { start, end } = span ?? spanOf(tree, node);
       if (first === null || end - start !== first.end - first.start) return false;
       if (!Number.isInteger(start) || !Number.isInteger(end)) return tree.show(node) === first.text;
-      for (let i = 0; i < end - start; i++) {
-        if (tree.bytes[start + i] !== tree.bytes[first.start + i]) return false;
-      }
-      return true;
+      return areEqualSpans(tree.bytes, start, end, tree.bytes, first.start, first.end);
     };
     return (
       isSame(this.expected, expected, expectedNode, spans?.[0]) &&

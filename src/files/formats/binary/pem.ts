@@ -1,5 +1,7 @@
+import { bytesOfBase64 } from "../../../base/base64.ts";
 import { withLf } from "../../../base/bytes.ts";
 import { TEXT_ENCODING } from "../../../base/pasted/contents.ts";
+import { matchAt } from "../../../base/pasted/notation.ts";
 import { joinPhrases, METADATA_TEXT } from "./archive.ts";
 import type { BinaryFormat } from "./binary_format.ts";
 import { DecodeError } from "./decode_error.ts";
@@ -22,24 +24,19 @@ export const PEM: BinaryFormat = {
   read({ bytes }, out) {
     // Decode as Latin-1, so that string indexes are byte offsets.
     const text = new TextDecoder("latin1").decode(bytes);
-    let [at, begin] = [0, find(BEGIN, text, 0)];
+    let [at, begin] = [0, matchAt(BEGIN, text, 0)];
     if (begin === null) throw new DecodeError(0, "no line begins with -----BEGIN");
     while (begin !== null) {
       const hasMark = text.startsWith(BOM, at);
       out.open(hasMark ? BLOCK_WITH_BOM : BLOCK, at);
       addText(out, "text_before", hasMark ? at + BOM.length : at, begin.index);
       at = readBlock(text, begin, out);
-      begin = find(BEGIN, text, at);
+      begin = matchAt(BEGIN, text, at);
       if (begin === null) addText(out, "text_after", at, text.length);
       out.close(begin === null ? text.length : at);
     }
   },
 };
-
-function find(pattern: RegExp, text: string, from: number): RegExpExecArray | null {
-  pattern.lastIndex = from;
-  return pattern.exec(text);
-}
 
 /**
  * Adds text as a member, with CRLF converted to LF so that line ends are only a spelling
@@ -60,12 +57,12 @@ function readBlock(text: string, begin: RegExpExecArray, out: BinaryNodeTable): 
   const lastLine = `-----END ${label}-----`;
   const end = text.indexOf(lastLine, after);
   if (end < 0) throw new DecodeError(after, `missing ${lastLine}`);
-  const hasHeaders = find(FIRST_HEADER, text, after) !== null;
-  const start = hasHeaders ? Math.min(end, find(EMPTY_LINE, text, after)?.index ?? end) : after;
+  const hasHeaders = matchAt(FIRST_HEADER, text, after) !== null;
+  const start = hasHeaders ? Math.min(end, matchAt(EMPTY_LINE, text, after)?.index ?? end) : after;
   addText(out, "headers", after, start);
   const body = text.slice(start, end);
   const content = decodeBase64(body, start);
-  const ending = find(LINE_END, text, end + lastLine.length)?.[0] ?? "";
+  const ending = matchAt(LINE_END, text, end + lastLine.length)?.[0] ?? "";
   const [first = "", second] = body.trim().split(/[\r\n]+/, 2);
   const width = second === undefined ? Math.max(USUAL_WIDTH, first.length) : first.length;
   const usualEnd = body.includes("\r\n") ? "\r\n" : "\n";
@@ -86,11 +83,7 @@ function readBlock(text: string, begin: RegExpExecArray, out: BinaryNodeTable): 
 function decodeBase64(body: string, start: number): Uint8Array {
   const wrong = body.search(/[^A-Za-z\d+/= \t\r\n]/);
   if (wrong >= 0) throw new DecodeError(start + wrong, "invalid base64 character");
-  let characters: string;
-  try {
-    characters = atob(body);
-  } catch {
-    throw new DecodeError(start, "invalid base64 length or padding");
-  }
-  return new Uint8Array(characters.length).map((_, i) => characters.charCodeAt(i));
+  const bytes = bytesOfBase64(body);
+  if (bytes === null) throw new DecodeError(start, "invalid base64 length or padding");
+  return bytes;
 }
