@@ -1,5 +1,3 @@
-import { LabFileError } from "../../lab_files.ts";
-
 /** A file of rows, rewritten as a JSON array with each row on its original line. */
 export interface RowsAsJson {
   readonly json: string;
@@ -7,6 +5,9 @@ export interface RowsAsJson {
   /** Rows of only separators. Spreadsheets add them, but one might also be meant as a case. */
   readonly emptyRows: number;
 }
+
+/** Throws a LabFileError about a line of the file. */
+export type Refuse = (line: number, message: string) => never;
 
 export interface JsonRow {
   readonly line: number;
@@ -21,7 +22,7 @@ export function joinRows(rows: readonly JsonRow[]): string {
 }
 
 /** Throws a LabFileError unless each line is empty, a comment or one JSON value. */
-export function jsonLinesAsJson(path: string, text: string): RowsAsJson {
+export function jsonLinesAsJson(text: string, refuse: Refuse): RowsAsJson {
   const rows: JsonRow[] = [];
   let commentRows = 0;
   for (const [i, line] of text.split("\n").entries()) {
@@ -33,9 +34,7 @@ export function jsonLinesAsJson(path: string, text: string): RowsAsJson {
     try {
       JSON.parse(json);
     } catch (error) {
-      throw new LabFileError(
-        `${path}:${line}: this line isn't one JSON value: ${(error as Error).message}`,
-      );
+      refuse(line, `this line isn't one JSON value: ${(error as Error).message}`);
     }
   }
   return { json: joinRows(rows), commentRows, emptyRows: 0 };

@@ -6,7 +6,7 @@ import { jsonParseError } from "../../../files/formats/json/json_parse_error.ts"
 import { JsonScan } from "../../../files/formats/json/json_scan.ts";
 import { CONFIG_FILE, LabFileError } from "../../lab_files.ts";
 import type { SuiteSection } from "../suite_shape.ts";
-import { jsonLinesAsJson, type RowsAsJson } from "./line_json.ts";
+import { jsonLinesAsJson, type Refuse, type RowsAsJson } from "./line_json.ts";
 import { tableAsJson } from "./table_json.ts";
 import { yamlAsJson } from "./yaml_json.ts";
 
@@ -34,9 +34,12 @@ export function readAsJson(path: string, bytes: Uint8Array, reading: Reading): S
 }
 
 function convert(path: string, text: string, reading: Reading): Omit<SuiteJson, "scan"> {
+  const refuse: Refuse = (line, message) => {
+    throw new LabFileError(`${path}:${line}: ${message}`);
+  };
   const { lines } = reading;
-  if (lines === "json") return { format: "lines", ...jsonLinesAsJson(path, text) };
-  if (lines !== undefined) return { format: "lines", ...tableAsJson(path, text, lines, reading) };
+  if (lines === "json") return { format: "lines", ...jsonLinesAsJson(text, refuse) };
+  if (lines !== undefined) return { format: "lines", ...tableAsJson(text, refuse, lines, reading) };
   const noRows = { commentRows: 0, emptyRows: 0 };
   try {
     // The scan alone would accept malformed numbers and strings. JSON in a YAML file also goes this
@@ -44,7 +47,8 @@ function convert(path: string, text: string, reading: Reading): Omit<SuiteJson, 
     JSON.parse(text);
     return { format: "json", json: text, ...noRows };
   } catch (error) {
-    if (/\.ya?ml$/i.test(path)) return { format: "yaml", json: yamlAsJson(path, text), ...noRows };
+    if (/\.ya?ml$/i.test(path))
+      return { format: "yaml", json: yamlAsJson(text, refuse), ...noRows };
     const format = /\.(?:(csv|tsv)|jsonl|ndjson)$/i.exec(path);
     if (format === null) throw new LabFileError(describeInvalidJson(path, text, error as Error));
     const setting = `lines: ${format[1]?.toLowerCase() ?? "json"}`;

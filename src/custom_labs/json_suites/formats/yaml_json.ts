@@ -2,16 +2,13 @@ import { EVENT_ID, type Event, getScalarValue, SCALAR_STYLE, type ScalarEvent } 
 import { LIMITS } from "../../../base/limits.ts";
 import { utf8Length } from "../../../base/utf8_bytes.ts";
 import { parseYaml, type YamlEvents } from "../../../base/yaml/yaml_events.ts";
-import { LabFileError } from "../../lab_files.ts";
+import type { Refuse } from "./line_json.ts";
 
 /**
  * Rewrites YAML 1.2 as a JSON array of documents, with each value on its original line. It works on
  * the parser's events, because loaded values have lost their lines and the spelling of their numbers.
  */
-export function yamlAsJson(path: string, text: string): string {
-  const refuse: Refuse = (line, message) => {
-    throw new LabFileError(`${path}:${line}: ${message}`);
-  };
+export function yamlAsJson(text: string, refuse: Refuse): string {
   return new YamlWriter(parseYaml(text, refuse), refuse).writeDocuments();
 }
 
@@ -20,8 +17,6 @@ export function yamlAsJson(path: string, text: string): string {
  * it octal only in YAML 1.1. It stays in the text, so that only a case that uses it is refused.
  */
 export const ODD_NUMBER = /^(NaN|-?Infinity|-?0\d)/;
-
-type Refuse = (line: number, message: string) => never;
 
 /** A node's JSON, with the parts that a key or a merge needs. */
 interface Written {
