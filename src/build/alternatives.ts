@@ -121,14 +121,8 @@ function code({ start, end }: AstNode, { source }: MutationSite): string {
 
 function isRule(node: AstNode, { rules }: MutationSite): boolean {
   const expression = unwrap(node);
-  if (expression.type === "UnaryExpression" && expression["operator"] === "!") {
-    return isRuleName(expression["argument"], rules);
-  }
-  return isRuleName(expression, rules);
-}
-
-function isRuleName(node: AstNode, rules: ReadonlySet<string>): boolean {
-  const name = nameOf(node);
+  const isNegated = expression.type === "UnaryExpression" && expression["operator"] === "!";
+  const name = nameOf(isNegated ? expression["argument"] : expression);
   return name !== null && rules.has(name);
 }
 
