@@ -1,7 +1,7 @@
 /** Sends large response bodies in chunks, and accounts for their memory while the client reads. */
 import { release, releaseLarge } from "../../base/memory.ts";
 import { coalesceChunks } from "../../base/text/coalesce_chunks.ts";
-import { LARGE_BODY, largeBodyOf } from "../http/respond.ts";
+import { LARGE_BODIES, LARGE_BODY } from "../http/respond.ts";
 import type { RequestRunContext } from "./request_run_context.ts";
 
 const CHUNK_BYTES = 64 * 1024;
@@ -75,7 +75,7 @@ export function streamLazily(
 
 /** Streams a large text or JSON response, so that a stalled client can lose it. */
 export function streamIfLarge(response: Response, runContext: RequestRunContext): Response {
-  const bytes = largeBodyOf(response);
+  const bytes = LARGE_BODIES.get(response);
   if (bytes === undefined) return response;
   runContext.borrowForResponse(bytes.length);
   runContext.onEnd(() => release(bytes));

@@ -6,7 +6,8 @@ import { apiResponse } from "./headers.ts";
 /** Larger bodies are sent in chunks. */
 export const LARGE_BODY = 1024 * 1024;
 
-const LARGE_BODIES = new WeakMap<Response, Uint8Array>();
+/** The bytes of each text or JSON response that was built from a string above LARGE_BODY. */
+export const LARGE_BODIES = new WeakMap<Response, Uint8Array>();
 
 /** Formats JSON with indentation, because people read responses in a terminal. */
 export function jsonText(value: unknown): string {
@@ -41,11 +42,6 @@ export function textResponse(
   const response = apiResponse(body, status, allHeaders);
   LARGE_BODIES.set(response, bytes);
   return response;
-}
-
-/** The bytes of a text or JSON response, if it was built from a string above LARGE_BODY. */
-export function largeBodyOf(response: Response): Uint8Array | undefined {
-  return LARGE_BODIES.get(response);
 }
 
 /** For responses that depend on the request body. */

@@ -70,7 +70,7 @@ export class CaseFinder {
   private choosePath(): SuitePath {
     const { paths } = this.section.cases;
     const fitting = paths.filter((path) => this.fits(path));
-    for (const path of fitting) this.usage.noteCasesPath(path);
+    for (const path of fitting) this.usage.casesPaths.remove(path);
     const [first = paths[0] as SuitePath, ...others] = fitting;
     for (const path of others) this.addRival(path);
     return first;
