@@ -184,10 +184,10 @@ export interface ExamColumn<TCase> {
   examine(testCase: TCase): Promise<Case | null>;
 }
 
-export interface ExamResults {
-  readonly rows: ResultRow[];
-  /** One for each program. */
-  readonly tallies: SuiteTally[];
+/** One program's results in case order, without the cases that didn't run. */
+export interface ProgramResults<TCase> {
+  readonly results: readonly ExaminedCase<TCase>[];
+  readonly tally: SuiteTally;
 }
 
 /** Runs the probes for a program that is examined alone, and plans its cases. */
@@ -213,7 +213,7 @@ export async function examineAll<TCase extends NamedCase>(
   planned: readonly PlannedProgram<TCase>[],
   cases: readonly TCase[],
   { jobs, interruption, shouldStopAfter, onRow }: ExamSchedule,
-): Promise<ExamResults> {
+): Promise<ProgramResults<TCase>[]> {
   const programs = planned.map(
     (program): ProgramRuns<TCase> => ({ ...program, runs: new Map(), dumps: new Map() }),
   );
@@ -248,7 +248,7 @@ export async function examineAll<TCase extends NamedCase>(
   }
   if (done < tasks.length) showProgress(tasks.length, tasks.length);
   for (const program of programs) await settleRuns(program);
-  const decided = await inParallel(programs, 1, (program) =>
+  return inParallel(programs, 1, (program) =>
     decideRuns(
       program,
       cases,
@@ -256,10 +256,6 @@ export async function examineAll<TCase extends NamedCase>(
       interruption,
     ),
   );
-  return {
-    rows: cases.map((_, index) => decided.map(({ results }) => results.get(index) ?? null)),
-    tallies: decided.map(({ tally }) => tally),
-  };
 }
 
 /** A program's runs, and the dumps of its first failures, by the index of the case. */
@@ -325,20 +321,18 @@ async function decideRuns<TCase extends NamedCase>(
   const outputs = ordered.map(([, run]) => run.outputs);
   const { verdicts, tally } =
     (await examiner.decideAll?.(outputs, before)) ?? decideSuite(outputs, before);
-  const results = new Map<number, Case>();
+  const results: ExaminedCase<TCase>[] = [];
   for (const [at, [index, run]] of ordered.entries()) {
     const [testCase, dump] = [cases[index] as TCase, dumps.get(index)];
-    const result = caseOfRun(testCase.name, run, verdicts[at]);
+    let result = caseOfRun(testCase.name, run, verdicts[at]);
     if (interruption?.isOver) {
-      results.set(
-        index,
-        withoutDiagnosis(examiner, result, "not diagnosed: the exam was interrupted"),
-      );
+      result = withoutDiagnosis(examiner, result, "not diagnosed: the exam was interrupted");
     } else if (dump !== undefined && isAmongFirst(index, dumps)) {
-      results.set(index, await withDiagnosis(examiner, testCase, result, dump));
+      result = await withDiagnosis(examiner, testCase, result, dump);
     } else {
-      results.set(index, withoutDiagnosis(examiner, result, UNDIAGNOSED_NOTE));
+      result = withoutDiagnosis(examiner, result, UNDIAGNOSED_NOTE);
     }
+    results.push({ testCase, result });
   }
   return { results, tally };
 }
@@ -392,16 +386,4 @@ export async function examineAfter<TCase extends NamedCase>(
   if (run === null || interruption?.isOver) return null;
   const result = caseOfRun(testCase.name, run, decideCase(run.outputs, tally));
   return withDiagnosis(examiner, testCase, result, run.dump ?? null);
-}
-
-/** Extracts one program's results. `rows` has a row for each of `cases`. */
-export function resultsForProgram<TCase>(
-  cases: readonly TCase[],
-  rows: readonly ResultRow[],
-  program: number,
-): ExaminedCase<TCase>[] {
-  return cases.flatMap((testCase, index) => {
-    const result = rows[index]?.[program];
-    return result ? { testCase, result } : [];
-  });
 }

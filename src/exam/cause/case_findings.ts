@@ -17,13 +17,13 @@ export type CaseFindings = Pick<
  */
 export function summarizeCaseOutcomes(
   lab: Lab,
-  results: readonly (readonly [testCase: LabCase, result: Case])[],
+  results: readonly { readonly testCase: LabCase; readonly result: Case }[],
   probeResults: Capabilities,
 ): CaseFindings {
   const examined = results
     // Skip a passed large run, so that the counts match those of the curl job, which never runs it.
-    .filter(([{ is_large }, { outcome }]) => !is_large || outcome !== "passed")
-    .map(([{ scenario, listed }, result]) => ({
+    .filter(({ testCase, result }) => !testCase.is_large || result.outcome !== "passed")
+    .map(({ testCase: { scenario, listed }, result }) => ({
       scenario,
       result,
       size_bytes: listed?.size_bytes,

@@ -127,7 +127,7 @@ async function decideScenarios(
     ...summarizeTally(withPostedFlags(posted, tally), lab.large && "not-run"),
     ...summarizeCaseOutcomes(
       lab,
-      results.map((caseResult) => [caseResult, caseResult.result]),
+      results.map((testCase) => ({ testCase, result: testCase.result })),
       tally.probeResults,
     ),
     score: scoreDocument(scoreVerdicts(suite, lab.bugs, verdictsOf(lab.id, suite, cases)), sha256),

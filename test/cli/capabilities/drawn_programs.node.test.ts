@@ -30,8 +30,8 @@ async function byExam(answers) {
   const digestChecker = new DigestChecker(timed, stateOracleOf(undefined));
   const { run } = examinerOf({ ...timed, checker: new LocalChecker(), digestChecker });
   const planned = await planProgram({ run }, customLabPlanner(cases), { jobs: 2 });
-  const { rows, tallies } = await examineAll([planned], cases, { jobs: 2 });
-  return { verdicts: rows.flat(), tally: tallies[0] };
+  const [{ results, tally }] = await examineAll([planned], cases, { jobs: 2 });
+  return { verdicts: results.map(({ result }) => result), tally };
 }
 
 test("an exam passes every correct program and no wrong one, and agrees with the job on each case", async () => {

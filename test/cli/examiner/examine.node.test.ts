@@ -313,8 +313,8 @@ test("only the first failures are diagnosed, and the others say so", async () =>
   const exam = { program: command, checker, timeoutMilliseconds: 30_000, without: [] };
   const named = scenarios.map((scenario, i) => ({ name: `x${i}`, scenario }));
   const planned = await planProgram(examinerOf(exam), customLabPlanner(named), { jobs: 4 });
-  const { rows } = await examineAll([planned], named, { jobs: 4 });
-  const notes = rows.map(([result]) => [result?.note, result?.report?.diagnosis === null]);
+  const [{ results }] = await examineAll([planned], named, { jobs: 4 });
+  const notes = results.map(({ result }) => [result.note, result.report?.diagnosis === null]);
   const said = "not diagnosed: only the first 25 failures are diagnosed";
   expect(notes).toEqual([
     ...Array.from({ length: LIMITS.diagnosed_cases }, () => [null, false]),

@@ -39,11 +39,7 @@ export async function diagnoseProgram(
   const capabilities = knownCapabilities(tally);
   const cases = results.map(({ result }) => result);
   const outcomes = listOutcomes(results);
-  const patterns = summarizeCaseOutcomes(
-    lab,
-    results.map(({ testCase, result }) => [testCase, result]),
-    tally.probeResults,
-  );
+  const patterns = summarizeCaseOutcomes(lab, results, tally.probeResults);
   const search = new LongerSearch(input, capabilities);
   const startProof = () => search.startBudget();
   const driver = createDriver({ ...input, capabilities, startProof }, results);

@@ -13,8 +13,8 @@ import { largeCaseOf, nameScenario, type SuiteCase } from "../../examiner/cases.
 import {
   examineAfter,
   examineAll,
+  type ProgramResults,
   planProgram,
-  resultsForProgram,
 } from "../../examiner/examine.ts";
 import { plannerOf, withEveryOutput } from "../../examiner/planned_runs.ts";
 import { batchedExaminer } from "../../examiner/simulated/batched_examiner.ts";
@@ -70,11 +70,11 @@ export async function findFailures(input: ExplainInput): Promise<ExaminedProgram
       ...input,
       shouldStopAfter: (row: readonly (Case | null)[]) => row.some(shouldStop),
     };
-    const examined = await examineAll([{ ...planned, plan, before: tally }], cases, schedule);
-    const added = resultsForProgram(cases, examined.rows, 0);
-    results.push(...added);
-    tally = examined.tallies[0] as SuiteTally;
-    return added;
+    const [examined] = await examineAll([{ ...planned, plan, before: tally }], cases, schedule);
+    const added = examined as ProgramResults<SuiteCase>;
+    results.push(...added.results);
+    tally = added.tally;
+    return added.results;
   };
   const ran = (await run(planned.plan)).map(({ testCase }) => testCase);
 

@@ -4,7 +4,6 @@ import { formatCaseCommand, totalsLine } from "../../../exam/answer/case_summary
 import { isBad } from "../../../exam/case_facts.ts";
 import type { Exam } from "../../../exam/exam.ts";
 import { caveatLines, failureLines, renderExamText } from "../../../exam/text/exam_text.ts";
-import type { SuiteTally } from "../../../exam/verdict/decide_suite.ts";
 import { knownCapabilities, summarizeTally } from "../../../exam/verdict/decide_suite.ts";
 import { buildExam } from "../../../exam/verdict/exam_of.ts";
 import { listExamFailures } from "../../../exam/verdict/exam_status.ts";
@@ -22,7 +21,8 @@ import {
   seedOf,
 } from "../../arguments/options.ts";
 import { exitCodeOf } from "../../arguments/usage.ts";
-import { examineAll, planProgram, resultsForProgram } from "../../examiner/examine.ts";
+import type { SuiteCase } from "../../examiner/cases.ts";
+import { examineAll, type ProgramResults, planProgram } from "../../examiner/examine.ts";
 import { interruptionFields } from "../../examiner/planned_runs.ts";
 import { shrinkAndConclude } from "../../examiner/simulated/conclude_shrunk.ts";
 import { buildExamConfig, examinerOf } from "../../examiner/simulated/examine_scenario.ts";
@@ -91,13 +91,9 @@ export const run = interruptible(async (call, interruption) => {
   const planned = await planProgram(examinerOf(examConfig), planner, { jobs, interruption });
   if (failovers) requireFailoverFlag(failovers, planned.before.probeResults, "your program");
   const scenarios = [...planned.plan.keys()];
-  const { rows, tallies } = await examineAll([planned], scenarios, {
-    jobs,
-    interruption,
-    onRow: createFirstFailureLogger("random"),
-  });
-  const results = resultsForProgram(scenarios, rows, 0);
-  const tally = tallies[0] as SuiteTally;
+  const schedule = { jobs, interruption, onRow: createFirstFailureLogger("random") };
+  const [examined] = await examineAll([planned], scenarios, schedule);
+  const { results, tally } = examined as ProgramResults<SuiteCase>;
   const shrinker = createShrinker(examConfig, interruption, ({ testCase, result }) =>
     shrinkFailure(examConfig, testCase, result, () => !interruption.isOver, failovers),
   );

@@ -109,6 +109,7 @@ export async function simulatedCrossLab(
     async conclude(runner, results, shrunk, pairs, interruption) {
       const splits = await searchSplits(runner, pairs, commandLine, interruption);
       const odd = await examineOddPrograms(lab, commandLine, runner, results, shrunk, interruption);
+      const examined = [...results].map(([testCase, result]) => ({ testCase, result }));
       const flag_without_effect = findFlagWithoutEffect(lab, [...results]);
       return {
         cross: {
@@ -119,7 +120,7 @@ export async function simulatedCrossLab(
         ...(auto && {
           auto: describeChoice(auto, [...results.keys()], runner.capabilities, settings.without),
         }),
-        ...summarizeCaseOutcomes(lab, [...results], runner.capabilities),
+        ...summarizeCaseOutcomes(lab, examined, runner.capabilities),
       };
     },
 

@@ -1,6 +1,5 @@
 import { isBad } from "../../../exam/case_facts.ts";
 import type { Case, OddProgram } from "../../../exam/exam.ts";
-import type { SuiteTally } from "../../../exam/verdict/decide_suite.ts";
 import { knownCapabilities, summarizeTally } from "../../../exam/verdict/decide_suite.ts";
 import { buildExam } from "../../../exam/verdict/exam_of.ts";
 import type { Lab } from "../../../labs/lab.ts";
@@ -8,7 +7,7 @@ import { type CommandLine, parseJobs } from "../../arguments/options.ts";
 import { checkerOf } from "../../oracles/oracles.ts";
 import type { Interruption } from "../../system/interruption.ts";
 import type { ShrunkFailure, SuiteCase } from "../cases.ts";
-import { examineAll, planProgram, resultsForProgram } from "../examine.ts";
+import { examineAll, type ProgramResults, planProgram } from "../examine.ts";
 import { shrinkAndConclude } from "../simulated/conclude_shrunk.ts";
 import { buildExamConfig, examinerOf } from "../simulated/examine_scenario.ts";
 import { createShrinker } from "../simulated/shrink.ts";
@@ -84,9 +83,8 @@ async function examineAlone(
   );
   const schedule = { jobs: parseJobs(commandLine), interruption };
   const planned = await planProgram(examinerOf(examConfig), plannedAlone, schedule);
-  const { rows, tallies } = await examineAll([planned], cases, schedule);
-  const results = resultsForProgram(cases, rows, 0);
-  const tally = tallies[0] as SuiteTally;
+  const [examined] = await examineAll([planned], cases, schedule);
+  const { results, tally } = examined as ProgramResults<SuiteCase>;
   const context = { lab, examConfig, capabilities: knownCapabilities(tally), ...schedule };
   // Reuse the cases that the cross exam shrank, so that both explain the same run.
   const simplest = new Map(shrunk.map(({ original, testCase }) => [original, testCase]));

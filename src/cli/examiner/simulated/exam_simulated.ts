@@ -89,11 +89,7 @@ export async function prepareSimulatedExam(
         return {
           ...(batched ?? examinerOf(examConfig)),
           async conclude(results, _, tally) {
-            const findings = summarizeCaseOutcomes(
-              lab,
-              results.map(({ testCase, result }) => [testCase, result]),
-              tally.probeResults,
-            );
+            const findings = summarizeCaseOutcomes(lab, results, tally.probeResults);
             const context = {
               lab,
               examConfig: batched?.examConfig() ?? examConfig,
