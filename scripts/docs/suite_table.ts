@@ -1,7 +1,7 @@
 import { NO_SETTINGS } from "../../src/exam/executions/capabilities.ts";
 import { followsOnlyCourse } from "../../src/exam/plan/plan_suite.ts";
 import { scoreVerdicts } from "../../src/exam/verdict/check_suite.ts";
-import { countKnownBugs, scoreDocument } from "../../src/exam/verdict/score.ts";
+import { countKnownBugs } from "../../src/exam/verdict/score.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import type { Suite } from "../../src/labs/parts/suite.ts";
@@ -10,7 +10,7 @@ import { code, table } from "./reference.ts";
 /** Counts the known bugs that passing the whole suite rules out, as an exam's log does. */
 export function knownBugsRuledOut(lab: Lab, suite: Suite): { ruledOut: number; all: number } {
   const verdicts = new Map(suite.scenarios.map(({ id }) => [id, "passed"] as const));
-  return countKnownBugs(scoreDocument(scoreVerdicts(suite, lab.bugs, verdicts), ""));
+  return countKnownBugs(scoreVerdicts(suite, lab.bugs, verdicts, ""));
 }
 
 function formatBugScore(lab: Lab, suite: Suite): string {

@@ -10,8 +10,10 @@ import { simulateInSlices, toExpected } from "../../labs/expected.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
 import type { Suite, SuiteScenario } from "../../labs/parts/suite.ts";
+import { suiteSha256 } from "../../labs/version.ts";
+import type { Score } from "../exam.ts";
 import { digestsByHash } from "../executions/read_outputs.ts";
-import { type ScenarioVerdict, type SuiteScore, scoreVerdicts } from "../verdict/check_suite.ts";
+import { type ScenarioVerdict, scoreVerdicts } from "../verdict/check_suite.ts";
 import { decideCase } from "../verdict/decide_case.ts";
 
 /**
@@ -36,7 +38,7 @@ export interface ScoredScenario {
 
 export interface CheckedSuite {
   readonly scenarios: readonly ScoredScenario[];
-  readonly score: SuiteScore;
+  readonly score: Score;
   /** The bugs that explain all hashes, including correct ones; null if none is wrong. */
   readonly diagnosis: Diagnosis | null;
 }
@@ -75,7 +77,8 @@ export async function checkHashes(
     runContext,
     usesIndex: false,
   });
-  return { scenarios, score: scoreVerdicts(suite, lab.bugs, verdicts), diagnosis };
+  const score = scoreVerdicts(suite, lab.bugs, verdicts, await suiteSha256(suite));
+  return { scenarios, score, diagnosis };
 }
 
 function scoredEvidence(lab: Lab, scored: readonly ScoredScenario[]): Evidence {

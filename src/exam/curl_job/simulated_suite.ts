@@ -37,7 +37,7 @@ import {
   summarizeTally,
 } from "../verdict/decide_suite.ts";
 import { buildExam, leftOutOf } from "../verdict/exam_of.ts";
-import { scoreDocument, verdictsOf } from "../verdict/score.ts";
+import { verdictsOf } from "../verdict/score.ts";
 import { formatExecutionCommand, withPostedFlags } from "./posted_executions.ts";
 import type { ScenarioResult } from "./scenario_outputs.ts";
 import { type ReadCase, type ScenarioCase, ScenarioReader } from "./scenario_outputs.ts";
@@ -130,7 +130,7 @@ async function decideScenarios(
       results.map((testCase) => ({ testCase, result: testCase.result })),
       tally.probeResults,
     ),
-    score: scoreDocument(scoreVerdicts(suite, lab.bugs, verdictsOf(lab.id, suite, cases)), sha256),
+    score: scoreVerdicts(suite, lab.bugs, verdictsOf(lab.id, suite, cases), sha256),
   });
   if (suiteOutcome(exam.totals) === "passed") return exam;
 

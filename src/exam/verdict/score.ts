@@ -1,37 +1,6 @@
-import type { Bug } from "../../labs/parts/bug.ts";
 import type { Suite } from "../../labs/parts/suite.ts";
 import type { Case, Score } from "../exam.ts";
-import type { ScenarioVerdict, SuiteScore } from "./check_suite.ts";
-
-/** Converts a score to JSON for the API and exams. `sha256` is the suite's hash. */
-export function scoreDocument({ suite, counts, kinds }: SuiteScore, sha256: string): Score {
-  return {
-    suite: { id: suite.id, version: suite.version, sha256 },
-    mutation: suite.mutation && { ...suite.mutation },
-    scenarios: {
-      total: suite.scenarios.length,
-      passed: counts.passed,
-      failed: counts.failed,
-      missing: counts.missing,
-      ...(counts["not-asked"] > 0 ? { not_asked: counts["not-asked"] } : {}),
-    },
-    bugs: kinds.map(({ kind, ruled_out, possible, unobservable }) => ({
-      kind,
-      known_total: ruled_out.length + possible.length,
-      ruled_out_total: ruled_out.length,
-      possible_total: possible.length,
-      ruled_out: ruled_out.map(({ id }) => id),
-      possible: possible.map(({ id }) => id),
-      ...(unobservable.length > 0 ? { unobservable: unobservable.map(({ id }) => id) } : {}),
-      ...notForbiddenIn([...ruled_out, ...possible, ...unobservable]),
-    })),
-  };
-}
-
-function notForbiddenIn(bugs: readonly Bug[]): { not_forbidden?: string[] } {
-  const ids = bugs.filter(({ course }) => course !== "forbidden").map(({ id }) => id);
-  return ids.length > 0 ? { not_forbidden: ids } : {};
-}
+import type { ScenarioVerdict } from "./check_suite.ts";
 
 /**
  * Maps each scenario of a suite to its verdict in an exam, which may be partial. A run without

@@ -13,7 +13,7 @@ import type { ExplainResponse } from "../../../src/exam/explain_schema.ts";
 import { renderExamText } from "../../../src/exam/text/exam_text.ts";
 import { scoreVerdicts } from "../../../src/exam/verdict/check_suite.ts";
 import { decideCase } from "../../../src/exam/verdict/decide_case.ts";
-import { countKnownBugs, scoreDocument, scoreLine } from "../../../src/exam/verdict/score.ts";
+import { countKnownBugs, scoreLine } from "../../../src/exam/verdict/score.ts";
 import { LABS } from "../../../src/labs/index.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import type { Lab } from "../../../src/labs/lab.ts";
@@ -28,7 +28,7 @@ const HASH = "0".repeat(64);
 
 function passingScore({ suites: [suite], bugs }: Lab) {
   const verdicts = new Map(suite.scenarios.map(({ id }) => [id, "passed"] as const));
-  return scoreDocument(scoreVerdicts(suite, bugs, verdicts), HASH);
+  return scoreVerdicts(suite, bugs, verdicts, HASH);
 }
 
 function compared(large_run: Compared["large_run"]): Compared {

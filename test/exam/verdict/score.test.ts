@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { scoreSchema } from "../../../src/exam/exam.ts";
 import { REPORT_FORMATS } from "../../../src/exam/formats/formats.ts";
 import { type ScenarioVerdict, scoreVerdicts } from "../../../src/exam/verdict/check_suite.ts";
-import { scoreDocument, scoreLine, verdictsOf } from "../../../src/exam/verdict/score.ts";
+import { scoreLine, verdictsOf } from "../../../src/exam/verdict/score.ts";
 import { findLab, LABS } from "../../../src/labs/index.ts";
 import type { Suite } from "../../../src/labs/parts/suite.ts";
 import { caseOf, examOf } from "../exams.ts";
@@ -14,16 +14,14 @@ const HASH = "0".repeat(64);
 const verdicts = (suite: Suite, of: (id: string) => ScenarioVerdict) =>
   new Map(suite.scenarios.map(({ id }) => [id, of(id)]));
 const score = (suite: Suite, of: (id: string) => ScenarioVerdict) =>
-  scoreDocument(scoreVerdicts(suite, lab.bugs, verdicts(suite, of)), HASH);
+  scoreVerdicts(suite, lab.bugs, verdicts(suite, of), HASH);
 
 describe("a score", () => {
   test.each(LABS.flatMap((scoredLab) => scoredLab.suites.map((suite) => ({ scoredLab, suite }))))(
     "of a passed suite rules out all bugs that the suite detects",
     ({ scoredLab, suite }) => {
       const passed = verdicts(suite, () => "passed");
-      const { bugs } = scoreSchema.parse(
-        scoreDocument(scoreVerdicts(suite, scoredLab.bugs, passed), HASH),
-      );
+      const { bugs } = scoreSchema.parse(scoreVerdicts(suite, scoredLab.bugs, passed, HASH));
       for (const {
         kind,
         ruled_out,
@@ -60,7 +58,7 @@ describe("a score", () => {
       id === "A" ? "passed" : id === "B" ? "failed" : "missing",
     );
     expect(some.scenarios).toEqual({ total: 6, passed: 1, failed: 1, missing: 4 });
-    expect(scoreVerdicts(published, lab.bugs, new Map()).counts.missing).toBe(6);
+    expect(scoreVerdicts(published, lab.bugs, new Map(), HASH).scenarios.missing).toBe(6);
   });
 
   test("counts a known failure as failed, and a run failure as missing", () => {
@@ -84,7 +82,7 @@ describe("a score", () => {
   test("of a part of a suite only counts that part", () => {
     const cases = [caseOf("zab/A", "trouble"), caseOf("zab/B", "passed")];
     const verdictsOfPart = verdictsOf("zab", published, cases);
-    const part = scoreDocument(scoreVerdicts(published, lab.bugs, verdictsOfPart), HASH);
+    const part = scoreVerdicts(published, lab.bugs, verdictsOfPart, HASH);
     expect(part.scenarios).toEqual({ total: 6, passed: 1, failed: 0, missing: 1, not_asked: 4 });
     expect(scoreLine(part)).toEqual([
       expect.stringMatching(/^Passing 1 of 6 scenarios in the published suite rules out /),
@@ -96,7 +94,7 @@ test("the score says which bugs no scenario can rule out", () => {
   const raft = findLab("raft");
   const suite = raft.suites.find(({ id }) => id === "thorough") as Suite;
   const passes = new Map(suite.scenarios.map(({ id }) => [id, "passed"] as const));
-  const all = scoreDocument(scoreVerdicts(suite, raft.bugs, passes), HASH);
+  const all = scoreVerdicts(suite, raft.bugs, passes, HASH);
   const hidden = raft.bugs.filter(({ is_observable }) => !is_observable).map(({ id }) => id);
   expect(all.bugs.flatMap(({ unobservable = [] }) => unobservable)).toEqual(hidden);
   expect(scoreLine(all)).toEqual([

@@ -13,7 +13,6 @@ import {
 } from "../../../exam/curl_job/score_hashes.ts";
 import { renderAnswers, renderRemarks } from "../../../exam/text/answer_text.ts";
 import { buildExam } from "../../../exam/verdict/exam_of.ts";
-import { scoreDocument } from "../../../exam/verdict/score.ts";
 import { instantiateScenario } from "../../../labs/define.ts";
 import type { Lab } from "../../../labs/lab.ts";
 import type { Registry } from "../../../labs/lab_entry.ts";
@@ -21,7 +20,7 @@ import { courseMarkOfDump } from "../../../labs/parts/course.ts";
 import type { Suite } from "../../../labs/parts/suite.ts";
 import { labIdsOf } from "../../../labs/registry.ts";
 import { usualScenarioId } from "../../../labs/usual_names.ts";
-import { computeVersions, suiteSha256 } from "../../../labs/version.ts";
+import { computeVersions } from "../../../labs/version.ts";
 import { causeSuffix } from "../../../report/blocks.ts";
 import { diagnosisDocument } from "../../../report/diagnosis/diagnosis_messages.ts";
 import { causesOf } from "../../../report/report_summary.ts";
@@ -103,7 +102,7 @@ async function scoredDocument(
         ? { ...scored, diagnosis: diagnosisForCase(conclusion, scored.diagnosis) }
         : scored;
     }),
-    score: scoreDocument(checked.score, await suiteSha256(suite)),
+    score: checked.score,
     conclusion,
     versions: await computeVersions(lab),
   };

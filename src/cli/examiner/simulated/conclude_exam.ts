@@ -1,7 +1,5 @@
-import type { Case, Score } from "../../../exam/exam.ts";
 import { scoreVerdicts } from "../../../exam/verdict/check_suite.ts";
-import { scoreDocument, verdictsOf } from "../../../exam/verdict/score.ts";
-import type { Lab } from "../../../labs/lab.ts";
+import { verdictsOf } from "../../../exam/verdict/score.ts";
 import type { Suite } from "../../../labs/parts/suite.ts";
 import { suiteSha256 } from "../../../labs/version.ts";
 import { inPhase } from "../../output/terminal/status_line.ts";
@@ -21,22 +19,12 @@ export async function concludeExam(
   const { lab } = context;
   const cases = results.map(({ result }) => result);
   const versions = await oracleVersions(cases, lab);
-  const score = await scoreOfExam(lab, suite, cases);
+  // A suite file gets no score, because its coverage is unknown.
+  const score =
+    suite &&
+    scoreVerdicts(suite, lab.bugs, verdictsOf(lab.id, suite, cases), await suiteSha256(suite));
   if (cases.every(({ outcome }) => outcome === "passed")) return { versions, score };
   const { findCause } = await import("./exam_cause.ts");
   const cause = await inPhase("finding the cause", () => findCause(context, results));
   return { versions, score, ...cause };
-}
-
-/**
- * Scores the exam by the known bugs it rules out. Null for a suite file: its coverage is unknown.
- */
-async function scoreOfExam(
-  lab: Lab,
-  suite: Suite | null,
-  cases: readonly Case[],
-): Promise<Score | null> {
-  if (suite === null) return null;
-  const score = scoreVerdicts(suite, lab.bugs, verdictsOf(lab.id, suite, cases));
-  return scoreDocument(score, await suiteSha256(suite));
 }
