@@ -48,11 +48,6 @@ export class ProgramObserver {
     return [...this.outputsByFlags.values()].map(({ printed: _, ...runOutput }) => runOutput);
   }
 
-  /** Creates an observer of the same program with no stored outputs. */
-  fork(): ProgramObserver {
-    return new ProgramObserver(this.timed, this.capabilities, this.isOver);
-  }
-
   /** Returns a scenario's stored output with its digests, or null if it hasn't run. */
   fullRunOutput({ flags }: Scenario): RunOutput | null {
     const { printed = null, ...runOutput } = this.outputsByFlags.get(flags) ?? {};

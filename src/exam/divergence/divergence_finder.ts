@@ -418,7 +418,7 @@ export class DivergenceFinder {
     }
     const state =
       step === null && report?.first_divergence
-        ? this.finalState(scenario, report)
+        ? this.describeState(scenario, report, `${program} ${scenario.flags} --dump`)
         : await this.findWrongState(run);
     return state === null ? eventDivergences : [state, ...eventDivergences];
   }
@@ -434,14 +434,9 @@ export class DivergenceFinder {
     return this.checkDump(afterStep(scenario, step), `--dump-after ${step}`, "", field);
   }
 
-  private finalState(scenario: Scenario, report: Report): ReproducibleDivergence | null {
-    const divergence = stateDivergence(
-      scenario.lab,
-      report,
-      "",
-      findStateContext(scenario, report, this.capabilities),
-    );
-    const command = `${this.probe.program} ${scenario.flags} --dump`;
+  private describeState(scenario: Scenario, report: Report, command: string, place = "") {
+    const context = findStateContext(scenario, report, this.capabilities);
+    const divergence = stateDivergence(scenario.lab, report, place, context);
     return divergence && { divergence, command, state: scenario };
   }
 
@@ -496,15 +491,7 @@ export class DivergenceFinder {
       if (fullReport?.verdict === "match") this.correct.add(`${scenario.flags} ${flag}`);
       const report =
         field === undefined || fullReport === null ? fullReport : reportOnField(fullReport, field);
-      const divergence =
-        report &&
-        stateDivergence(
-          scenario.lab,
-          report,
-          place,
-          findStateContext(scenario, report, this.capabilities),
-        );
-      return divergence && { divergence, command, state: scenario };
+      return report && this.describeState(scenario, report, command, place);
     };
     const located = await checkUntil("place");
     // Aligning inserted, missing or swapped elements is slow, so do it once per kind of divergence.

@@ -89,6 +89,9 @@ export interface DivergenceDescription {
 
 const LISTED_EDITS = 4;
 
+/** The fields of a divergence that has no event or value to show. */
+export const NO_DETAILS = { confirmed: null, section: null, lines: [], around: [], inputs: null };
+
 /**
  * Describes the first wrong event of an event log. See {@link ruleOfEvent} for the last two
  * parameters.
@@ -167,12 +170,8 @@ export function digestDivergence(
     kind: `digest ${shift ?? 0}`,
     sentence: `The dump after ${step_name} ${step} is correct, but ${mistake}.`,
     digest_shift: shift,
-    confirmed: null,
-    section: null,
     rule: { paths: [] },
-    lines: [],
-    around: [],
-    inputs: null,
+    ...NO_DETAILS,
     is_digest: true,
   };
 }
@@ -439,12 +438,8 @@ function layoutDivergence(
     // others.
     kind: `layout ${shift ? `${shift.kind} ${shift.size_bytes}` : field.replace(/\[\d+\]/g, "[]")}`,
     sentence,
-    confirmed: null,
-    section: null,
     rule: ruleOfLayout(lab, field),
-    lines: [],
-    around: [],
-    inputs: null,
+    ...NO_DETAILS,
     layoutPlaces: shift?.places.length ?? 1,
   };
 }

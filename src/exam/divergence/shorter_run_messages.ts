@@ -5,7 +5,7 @@ import { pathsToEffect } from "../../diagnose/rules/suspect.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { type RuleId, ruleOfSection } from "../../labs/parts/rule_id.ts";
 import { describeEventBriefly } from "../../report/runs/event_messages.ts";
-import type { DivergenceDescription } from "./divergence_messages.ts";
+import { type DivergenceDescription, NO_DETAILS } from "./divergence_messages.ts";
 import { sectionOfProcedure } from "./state_only_messages.ts";
 
 /** Describes the first wrong step that was found by rerunning a program with fewer steps. */
@@ -29,12 +29,8 @@ export function hashDivergence(
       steps === 0
         ? `The hash is wrong even with zero ${lab.step_name}s, so check the initial state, the dump's encoding and its SHA-256.`
         : `The hash goes wrong in ${lab.step_name} ${steps - 1}${unchanged}.`,
-    confirmed: null,
-    section: null,
     rule: { paths: [], rivals: pathsToEffect(lab, sections, []) },
-    lines: [],
-    around: [],
-    inputs: null,
+    ...NO_DETAILS,
     stateOnly: steps === 0 || hasEvents ? undefined : { causes: null, procedures },
   };
 }

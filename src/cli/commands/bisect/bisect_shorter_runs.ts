@@ -1,3 +1,4 @@
+import { DivergenceFinder } from "../../../exam/divergence/divergence_finder.ts";
 import { initialCapabilities, updateCapabilities } from "../../../exam/executions/capabilities.ts";
 import { badOutput } from "../../../exam/executions/outputs.ts";
 import type { Scenario } from "../../../labs/lab.ts";
@@ -9,11 +10,11 @@ import { renderParagraphs } from "../../../report/text_parts/block.ts";
 import { type Paint, verdictLine } from "../../../report/text_parts/labelled.ts";
 import { withDumpSaved } from "../../../report/text_parts/runnable_command.ts";
 import { caseOfRun } from "../../examiner/examine.ts";
-import { DivergenceSearch } from "../../examiner/simulated/divergence_search.ts";
+import { programProbeOf } from "../../examiner/simulated/divergence_search.ts";
 import { type ExamConfig, examinerOf } from "../../examiner/simulated/examine_scenario.ts";
 import { describeMissingDumpAfter } from "../../program/collect_scenario.ts";
 import { findDifferingRuns, hashesOfOutputs } from "../../program/differing_runs.ts";
-import { type BisectResult, matchResult } from "./bisection.ts";
+import { type BisectResult, failedRunVerdict, matchResult } from "./bisection.ts";
 
 /** `assay bisect` for a program without --dump-after. */
 
@@ -33,13 +34,10 @@ export async function bisectByShorterRuns(
   }
   if (outcome !== "failed") return result;
   const differing = await findDifferingRuns(examConfig, scenario, hashesOfOutputs(run.outputs));
-  if (differing !== null) {
-    const trouble = badOutput(differing.message);
-    return { outcome: "trouble", command: differing.command, report: null, trouble, note: null };
-  }
+  if (differing !== null) return failedRunVerdict(differing.command, badOutput(differing.message));
 
-  const finder = new DivergenceSearch(
-    examConfig,
+  const finder = new DivergenceFinder(
+    programProbeOf(examConfig),
     updateCapabilities(initialCapabilities(examConfig), run.outputs),
   );
   const firstWrongStep = async () => listing?.first_step ?? null;

@@ -1,8 +1,9 @@
 import { LIMITS } from "../../../base/limits.ts";
+import { DivergenceFinder } from "../../../exam/divergence/divergence_finder.ts";
 import type { Capabilities } from "../../../exam/executions/capabilities.ts";
 import type { TracedStep } from "../../../exam/explain/explain_text.ts";
 import type { RunDivergence } from "../../../report/divergence_schema.ts";
-import { DivergenceSearch } from "../../examiner/simulated/divergence_search.ts";
+import { programProbeOf } from "../../examiner/simulated/divergence_search.ts";
 import type { Results } from "../../examiner/simulated/exam_cause.ts";
 import { firstEventIn } from "../../examiner/simulated/first_event.ts";
 import type { ExplainInput } from "./explain_input.ts";
@@ -29,8 +30,8 @@ export async function findWrongEvents(
     if (event === null || event === "empty") continue;
     const hasDigests = capabilities["digests"] === "offered";
     const run = { name, scenario, hasDigests, report: null, firstWrongStep: async () => null };
-    const finder = new DivergenceSearch(examConfig, capabilities);
-    await finder.searchExam([run], examConfig, isInTime);
+    const finder = new DivergenceFinder(programProbeOf(examConfig, isInTime), capabilities);
+    await finder.searchSuite([run], examConfig);
     return finder.divergences;
   }
   return [];

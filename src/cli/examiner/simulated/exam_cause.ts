@@ -16,6 +16,7 @@ import {
 import { markStalledRuns, rebuildOneFailure } from "../../../exam/cause/exam_dump_facts.ts";
 import { narrowAdvice } from "../../../exam/cause/narrow_advice.ts";
 import { withWrongKind } from "../../../exam/cause/wrong_kind.ts";
+import { DivergenceFinder } from "../../../exam/divergence/divergence_finder.ts";
 import { type WrongRun, wrongRunOfCase } from "../../../exam/divergence/wrong_runs.ts";
 import type { Exam } from "../../../exam/exam.ts";
 import type { Capabilities } from "../../../exam/executions/capabilities.ts";
@@ -31,7 +32,7 @@ import { findUninitialisedMemoryIn } from "../../program/uninitialised_memory.ts
 import type { Interruption } from "../../system/interruption.ts";
 import type { SuiteCase } from "../cases.ts";
 import type { ExaminedCase } from "../examine.ts";
-import { DivergenceSearch } from "./divergence_search.ts";
+import { programProbeOf } from "./divergence_search.ts";
 import type { ExamConfig } from "./examine_scenario.ts";
 import { ProofProgress } from "./proof_progress.ts";
 
@@ -141,7 +142,7 @@ export function createDriver(context: ExamContext, results: Results): ProgramDri
     // A cause must explain all results so far, reproduce the events, and predict new scenarios.
     prove: (evidence) =>
       interruption.unlessInterrupted(async () => {
-        observer = observer.fork();
+        observer = new ProgramObserver(examConfig, observer.capabilities, isOver);
         isInTime = null;
         progress.course = courseMarksOf(evidence);
         return diagnoseAndConfirm(evidence, program, options, progress);
@@ -149,8 +150,9 @@ export function createDriver(context: ExamContext, results: Results): ProgramDri
     findDivergences: () =>
       searchDivergences(results, async (runs) => {
         const shouldContinue = interruption.startTimeLimit(DIVERGENCE_SEARCH_SECONDS);
-        const finder = new DivergenceSearch(examConfig, observer.capabilities);
-        await finder.searchExam(runs, examConfig, shouldContinue);
+        const probe = programProbeOf(examConfig, shouldContinue);
+        const finder = new DivergenceFinder(probe, observer.capabilities);
+        await finder.searchSuite(runs, examConfig);
         return finder;
       }),
   };
