@@ -24,7 +24,7 @@ import { examOfFolder } from "../lab_folder/folder_report.ts";
 import { GoldenFolder } from "../lab_folder/golden_folder.ts";
 import { createLabContext, folderCase, requireComparison } from "../lab_folder/lab_context.ts";
 import { labFolderOf } from "../lab_folder/lab_option.ts";
-import { openLabFolder, warnOfOrphanDumps } from "../lab_folder/open_folder.ts";
+import { openLabFolder, warnOfOrphanDumps, withLabFileErrors } from "../lab_folder/open_folder.ts";
 import { recordCases } from "../lab_folder/record_cases.ts";
 import type { Recording } from "../lab_folder/recording.ts";
 import { recordingRows } from "../lab_folder/recording_rows.ts";
@@ -100,10 +100,10 @@ async function recordIn(
   const selected = all.filter(
     (testCase) => requested.has(testCase) || disputed.has(testCase.customCase.name),
   );
-  const { recordings, notes, isWritten } = await recordCases(
-    recorder,
-    selected.map(({ customCase }) => customCase),
-    parseJobs(commandLine),
+  const customCases = selected.map(({ customCase }) => customCase);
+  const { recordings, notes, isWritten } = await withLabFileErrors(
+    folder,
+    recordCases(recorder, customCases, parseJobs(commandLine)).finally(() => golden.spool.close()),
   );
   const recorded = selected.map(({ name, customCase }, i) => {
     const recording = recordings[i] as Recording;

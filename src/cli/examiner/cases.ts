@@ -53,22 +53,6 @@ export async function defaultSuite(lab: Lab, scenario: string | undefined): Prom
 }
 
 /**
- * Throws a UsageError that suggests the right suite if `scenario` is built in but not in `cases`.
- */
-export async function rejectCaseOfOtherSuite(
-  lab: Lab,
-  suite: string,
-  cases: readonly NamedCase[],
-  scenario: string | undefined,
-): Promise<void> {
-  const named = scenario === undefined ? null : await lookUpScenario(lab, scenario);
-  if (named === null || cases.some((testCase) => shortName(testCase) === named.id)) return;
-  throw new UsageError(
-    `--scenario ${scenario} isn't in the ${suite} suite; use --suite ${await defaultSuite(lab, scenario)}`,
-  );
-}
-
-/**
  * Generates a case name: the scenario's id if it is listed, else a hash of its flags
  * (`LAB/x-3f2a9c1d`). Names don't depend on line numbers, so lists of them survive suite edits.
  */

@@ -12,7 +12,7 @@ import { ignoresNothing } from "../../custom_labs/check/lab_settings.ts";
 import { needsRecording } from "../../custom_labs/custom_lab.ts";
 import { findExportSource } from "../../custom_labs/served/lab_source.ts";
 import type { Case } from "../../exam/exam.ts";
-import { placeField, type ShownFields } from "../../exam/executions/case_sides.ts";
+import { placeField } from "../../exam/executions/case_sides.ts";
 import type { CaseOutputs } from "../../exam/executions/outputs.ts";
 import { failedOutput, givenOutput, withReport } from "../../exam/executions/outputs.ts";
 import { checkDigestList } from "../../exam/executions/read_outputs.ts";
@@ -285,10 +285,14 @@ export class CustomLabProgram implements ConcludingExaminer<FolderCase> {
         expected,
         { reportsMatches },
       );
+      const sides = {
+        expected: async () => (await expected?.dumpFor(printed ?? new Uint8Array()))?.dump ?? null,
+        output: async () => printed,
+      };
       const shown =
         decideCase(outputs).outcome === "passed"
           ? placeField(customCase)
-          : await this.showFailure(customCase, expected, printed);
+          : await showFailure(this.context, customCase, sides);
       return { outputs, seconds, shown, commandFor };
     } catch (error) {
       if (!(error instanceof NoExpectationError)) throw error;
@@ -299,17 +303,6 @@ export class CustomLabProgram implements ConcludingExaminer<FolderCase> {
         seconds: null,
       };
     }
-  }
-
-  private showFailure(
-    customCase: CustomCase,
-    expected: Expectation | null,
-    printed: Uint8Array | null,
-  ): Promise<ShownFields> {
-    return showFailure(this.context, customCase, {
-      expected: async () => (await expected?.dumpFor(printed ?? new Uint8Array()))?.dump ?? null,
-      output: async () => printed,
-    });
   }
 
   get streams(): Streams {

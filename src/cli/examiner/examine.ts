@@ -223,7 +223,7 @@ export async function examineAll<TCase extends NamedCase>(
     .filter(({ program, index }) => program.plan.has(cases[index] as TCase));
   let [done, last] = [0, cases.length];
   showProgress(done, tasks.length);
-  const examine = async ({ program, i, row, index }: Task<TCase>) => {
+  const examine = async ({ program, i, row, index }: (typeof tasks)[number]) => {
     const { examiner, runner, plan, runs, dumps } = program;
     if (index > last) return;
     const testCase = cases[index] as TCase;
@@ -262,14 +262,6 @@ export async function examineAll<TCase extends NamedCase>(
 interface ProgramRuns<TCase extends NamedCase> extends PlannedProgram<TCase> {
   readonly runs: Map<number, CaseRun>;
   readonly dumps: Map<number, Uint8Array | null>;
-}
-
-interface Task<TCase extends NamedCase> {
-  readonly program: ProgramRuns<TCase>;
-  /** The program's column in `row`. */
-  readonly i: number;
-  readonly row: (Case | null)[];
-  readonly index: number;
 }
 
 /** Ends a program's streams, and replaces the runs that their last crash reports have changed. */

@@ -18,7 +18,6 @@ import { decideWithValidInput } from "../program/collect_case.ts";
 import { inParallel } from "../system/in_parallel.ts";
 import type { CaseChange } from "./case_change.ts";
 import { renewOffsetTable } from "./offsets/offset_table.ts";
-import { withLabFileErrors } from "./open_folder.ts";
 import { notesOnPublishedHashes } from "./published_hashes.ts";
 import { type RecordingRun, recordCase } from "./record_case.ts";
 import { type Recorder, type Recording, type RunningRecorder, refusalOf } from "./recording.ts";
@@ -35,16 +34,7 @@ export interface CustomCases {
 }
 
 /** Runs all cases, decides them together, and only then writes those that passed. */
-export function recordCases(
-  recorder: Recorder,
-  cases: readonly CustomCase[],
-  jobs: number,
-): Promise<CustomCases> {
-  const work = runAndStore(recorder, cases, jobs).finally(() => recorder.golden.spool.close());
-  return withLabFileErrors(recorder.context.folder, work);
-}
-
-async function runAndStore(
+export async function recordCases(
   recorder: Recorder,
   cases: readonly CustomCase[],
   jobs: number,

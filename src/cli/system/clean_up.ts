@@ -6,20 +6,9 @@ const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 const cleanUps = new Set<() => void>();
 
 /**
- * Runs `work`, and then `cleanUp`, even if the process exits or gets a signal first. The signal
+ * Runs `cleanUp` if the process exits or is killed, until the returned function is called. A signal
  * still kills the process, unless the command handles it, as an `Interruption` does.
  */
-export async function withCleanUp<T>(work: () => Promise<T>, cleanUp: () => void): Promise<T> {
-  const removeCleanUp = addCleanUp(cleanUp);
-  try {
-    return await work();
-  } finally {
-    cleanUp();
-    await removeCleanUp();
-  }
-}
-
-/** Runs `cleanUp` if the process exits or is killed, until the returned function is called. */
 export function addCleanUp(cleanUp: () => void): () => Promise<void> {
   if (cleanUps.size === 0) {
     for (const signal of SIGNALS) process.on(signal, onSignal);

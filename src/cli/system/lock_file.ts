@@ -13,7 +13,7 @@ import { hostname } from "node:os";
 import { setTimeout } from "node:timers/promises";
 import type { RunContext } from "../../base/run_context.ts";
 import { notice, UsageError } from "../arguments/usage.ts";
-import { withCleanUp } from "./clean_up.ts";
+import { addCleanUp } from "./clean_up.ts";
 
 const POLL_MILLISECONDS = 100;
 /** How often the lock's owner touches the file. */
@@ -45,28 +45,32 @@ export interface HeldLock {
  * removes stale locks. Throws a UsageError if it can't take the lock, unless its folder is
  * read-only: then `work` runs without one.
  */
-export function withLockFile<T>(
+export async function withLockFile<T>(
   file: string,
   work: (lock: HeldLock) => Promise<T>,
   options: LockOptions,
 ): Promise<T> {
   const lockText = JSON.stringify({ pid: process.pid, host: hostname(), id: randomUUID() });
   let heartbeatTimer: NodeJS.Timeout | undefined;
-  const lockAndWork = async (): Promise<T> => {
+  const unlock = (): void => {
+    clearInterval(heartbeatTimer);
+    remove(file, lockText);
+  };
+  const removeCleanUp = addCleanUp(unlock);
+  try {
     const failure = await acquire(file, lockText, options);
     if (failure === null) heartbeatTimer = startHeartbeat(file);
     else if (!isReadOnly(file)) throw new UsageError(failure);
-    return work({
+    return await work({
       confirm() {
         if (failure === null && readLock(file)?.text !== lockText)
           throw new UsageError(`another process removed the lock ${file}; run the command again`);
       },
     });
-  };
-  return withCleanUp(lockAndWork, () => {
-    clearInterval(heartbeatTimer);
-    remove(file, lockText);
-  });
+  } finally {
+    unlock();
+    await removeCleanUp();
+  }
 }
 
 /** Waits for the lock and takes it. Returns null on success, or else the reason for giving up. */

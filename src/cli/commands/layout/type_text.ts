@@ -49,9 +49,10 @@ const TYPE_LINE = /^(?:\/\* offset .*?\*\/\s*)?type = (.*)$/;
 /** Parses gdb's output. Types are keyed by the queried name, and structs also by their own name. */
 export function readTypes(text: string): Map<string, TypeText> {
   const types = new Map<string, TypeText>();
-  const lines = new Lines(text.split(/\r?\n/));
+  const trimmed = text.split(/\r?\n/).map((line) => line.trim());
+  const lines = trimmed.values();
   let queriedName: string | null = null;
-  for (let line = lines.next(); line !== null; line = lines.next()) {
+  for (const line of lines) {
     if (line.startsWith(QUERY_MARK)) queriedName = line.slice(QUERY_MARK.length).trim();
     const [, value] = /^\$\d+ = (-?\d+)$/.exec(line) ?? [];
     if (queriedName !== null && value !== undefined)
@@ -76,18 +77,8 @@ export function plainName(type: string): string {
     .trim();
 }
 
-class Lines {
-  private readonly all: readonly string[];
-  private at = 0;
-
-  constructor(all: readonly string[]) {
-    this.all = all;
-  }
-
-  next(): string | null {
-    return this.all[this.at++]?.trim() ?? null;
-  }
-}
+/** The trimmed lines that are still unread. Nested loops share the iterator. */
+type Lines = IterableIterator<string>;
 
 function readType(start: string, lines: Lines): TypeText {
   if (!/[{(]$/.test(start)) return readEnum(start) ?? { kind: "plain", text: start };
@@ -138,7 +129,7 @@ function readStruct(start: string, lines: Lines): StructBlock {
   let size: number | null = null;
   const gapBits = { hole: 0, padding: 0 };
   let declarator = "";
-  for (let line = lines.next(); line !== null; line = lines.next()) {
+  for (const line of lines) {
     const [, bytes] = /total size \(bytes\):\s*(\d+)/.exec(line) ?? [];
     const [, offset = "0", bit, memberSize, declaration = ""] = MEMBER.exec(line) ?? [];
     const [, gap, unit, place] = /^\/\* XXX\s+(\d+)-(bit|byte) (hole|padding)/.exec(line) ?? [];

@@ -4,6 +4,7 @@ import { crashIn, errorSummary } from "../../../base/text/error_output.ts";
 import { plural } from "../../../base/text/plural.ts";
 import type { ContractCheck } from "../../../exam/executions/contract.ts";
 import { describeProcessEnd } from "../../../exam/executions/ending.ts";
+import type { FailedExecution } from "../../../exam/executions/outputs.ts";
 import type { ParsedHashOutput } from "../../../exam/executions/printed_hash.ts";
 import { readPrintedHash } from "../../../exam/executions/printed_hash.ts";
 import { unwrapEnd, withoutWrapperLines } from "../../../exam/executions/wrappers.ts";
@@ -243,9 +244,7 @@ function formFinding(result: ProgramResult, parseError: string | null): Finding 
   return parseError === null ? PASSED : broken(parseError);
 }
 
-function failureFinding(result: ProgramResult): Finding {
-  if (result.kind !== "trouble") return { outcome: "trouble", message: "" };
-  const { message, stderr } = result.trouble;
+function failureFinding({ trouble: { message, stderr } }: FailedExecution): Finding {
   const said = errorSummary(stderr);
   return { outcome: "trouble", message: said === "" ? message : `${message}; stderr: ${said}` };
 }

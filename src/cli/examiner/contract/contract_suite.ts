@@ -17,12 +17,8 @@ import type { ExamSchedule } from "../examine.ts";
  * Checks the contract on many scenarios, since a dump may be corrupt only if it has a certain byte.
  */
 
-/** A scenario where a program's outputs are malformed or inconsistent, or where it fails to run. */
-export interface BadScenario {
-  readonly scenario: Scenario;
-  /** Replaces the check with the same id. */
-  readonly check: Omit<ContractCheck, "promise">;
-}
+/** A check that fails in some scenario. It replaces the check with the same id. */
+type FailedCheck = Omit<ContractCheck, "promise">;
 
 export function contractScenarios(lab: Lab): Scenario[] {
   const largest = lab.suites.reduce((a, b) => (b.scenarios.length > a.scenarios.length ? b : a));
@@ -30,14 +26,14 @@ export function contractScenarios(lab: Lab): Scenario[] {
 }
 
 /**
- * Finds the first scenario that violates the contract, or null. Rejected scenarios don't count if
- * their flags may be optional.
+ * Checks the first scenario that violates the contract or fails to run; null if there is none.
+ * Rejected scenarios don't count if their flags may be optional.
  */
 export async function findBadScenario(
   timed: TimedProgram,
   scenarios: readonly Scenario[],
   { jobs, interruption }: ExamSchedule,
-): Promise<BadScenario | null> {
+): Promise<FailedCheck | null> {
   let hasFailed = false;
   const collector = new OutputCollector(timed);
   const allowed = scenarios.filter(
@@ -55,10 +51,9 @@ export async function findBadScenario(
   const [scenario, verdict] = [ran[at]?.scenario, verdicts[at]];
   if (scenario === undefined || verdict === undefined || interruption?.isOver) return null;
   const uninitialised = await findUninitialisedMemoryIn(timed, scenario);
-  if (uninitialised === null)
-    return { scenario, check: checkOf(verdict, `${timed.program} ${scenario.flags}`) };
+  if (uninitialised === null) return checkOf(verdict, `${timed.program} ${scenario.flags}`);
   const { message, command } = uninitialised;
-  return { scenario, check: { id: "deterministic", outcome: "broken", message, command } };
+  return { id: "deterministic", outcome: "broken", message, command };
 }
 
 function isFault({ outcome, trouble, shownBy }: CaseVerdict, outputs?: CaseOutputs): boolean {
@@ -67,7 +62,7 @@ function isFault({ outcome, trouble, shownBy }: CaseVerdict, outputs?: CaseOutpu
   return outcome !== "passed" && !isRefused;
 }
 
-function checkOf({ shownBy, trouble, note }: CaseVerdict, command: string): BadScenario["check"] {
+function checkOf({ shownBy, trouble, note }: CaseVerdict, command: string): FailedCheck {
   const id = shownBy ?? "hash";
   return {
     id,
@@ -81,11 +76,11 @@ function checkOf({ shownBy, trouble, note }: CaseVerdict, command: string): BadS
 /** Overrides a passed or absent check if the bad scenario fails it. */
 export function withBadScenario(
   checks: readonly ContractCheck[],
-  bad: BadScenario | null,
+  bad: FailedCheck | null,
 ): ContractCheck[] {
   return checks.map((check) =>
-    check.id === bad?.check.id && (check.outcome === "kept" || check.outcome === "absent")
-      ? { ...check, ...bad.check }
+    check.id === bad?.id && (check.outcome === "kept" || check.outcome === "absent")
+      ? { ...check, ...bad }
       : check,
   );
 }

@@ -1,5 +1,6 @@
 import { summarizeCaseOutcomes } from "../../../exam/cause/case_findings.ts";
 import { buildChosenSuite, describeChoice } from "../../../exam/plan/auto_suite.ts";
+import { shortName } from "../../../exam/plan/case_names.ts";
 import { followsOnlyCourse, planSuite } from "../../../exam/plan/plan_suite.ts";
 import { requestSuite } from "../../../exam/plan/suite_request.ts";
 import { knownCapabilities } from "../../../exam/verdict/decide_suite.ts";
@@ -12,8 +13,7 @@ import {
   parseJobs,
   readCommandLine,
 } from "../../arguments/options.ts";
-import type { Invocation } from "../../arguments/usage.ts";
-import { notice } from "../../arguments/usage.ts";
+import { type Invocation, notice, UsageError } from "../../arguments/usage.ts";
 import { batchOracleOf, checkerOf } from "../../oracles/oracles.ts";
 import { checkOutputs } from "../../output/output.ts";
 import { settingsOf } from "../../program/program_settings.ts";
@@ -22,7 +22,6 @@ import {
   defaultSuite,
   largeCaseOf,
   listAllCases,
-  rejectCaseOfOtherSuite,
   type SuiteCase,
   suiteCases,
 } from "../cases.ts";
@@ -52,7 +51,10 @@ export async function prepareSimulatedExam(
   // If the user asks for the large run, the program must not refuse it.
   const asked = named?.id === LARGE && large;
   const cases = asked ? [...casesInSuite, asked] : casesInSuite;
-  if (named !== null) await rejectCaseOfOtherSuite(lab, suite, cases, typed);
+  if (named !== null && !cases.some((testCase) => shortName(testCase) === named.id)) {
+    const other = await defaultSuite(lab, typed);
+    throw new UsageError(`--scenario ${typed} isn't in the ${suite} suite; use --suite ${other}`);
+  }
   // --list doesn't run the program, so its capabilities are unknown.
   if (auto && commandLine.has("list"))
     notice("assay exam: to also list the cases for optional flags, pass those flags in --require");
