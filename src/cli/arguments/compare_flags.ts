@@ -1,12 +1,12 @@
 import { existsSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
+import { dirname, join } from "node:path";
 import {
   type CompareOptions,
   type OptionFile,
   optionsFrom,
 } from "../../files/diff/compare_options.ts";
 import { protectInput } from "../output/files/check_files.ts";
-import { readTextFile } from "../system/files.ts";
+import { foldersUpFrom, readTextFile } from "../system/files.ts";
 import type { CommandLine } from "./options.ts";
 
 /** Parses the comparison options of a command line, and reads the files that they name. */
@@ -45,9 +45,5 @@ function optionFile(
 
 /** Lists a file's folder and all above it: any may be the root of an import like `/common/date`. */
 function ancestorFolders(file: string): string[] {
-  const folders = [dirname(file)];
-  for (let at = resolve(dirname(file)); at !== dirname(at); at = dirname(at)) {
-    folders.push(dirname(at));
-  }
-  return folders;
+  return foldersUpFrom(dirname(file)).with(0, dirname(file));
 }

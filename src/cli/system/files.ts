@@ -1,4 +1,5 @@
 import {
+  accessSync,
   closeSync,
   constants,
   fstatSync,
@@ -8,7 +9,7 @@ import {
   type Stats,
   statSync,
 } from "node:fs";
-import { join } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { LIMITS } from "../../base/limits.ts";
 import { InputText } from "../../base/text/input_text.ts";
 import { EntryError, walkFolder } from "../../build/walk_folder.ts";
@@ -95,21 +96,26 @@ function readAtMost(file: string | number, limit: number): Buffer {
     let size = (fstatSync(descriptor).size || CHUNK_BYTES) + 1;
     while (bytes <= limit) {
       const chunk = Buffer.allocUnsafe(Math.min(size, limit + 1 - bytes));
-      let filled = 0;
-      while (filled < chunk.length) {
-        const read = readSync(descriptor, chunk, { offset: filled });
-        if (read === 0) break;
-        filled += read;
-      }
-      bytes += filled;
-      chunks.push(chunk.subarray(0, filled));
-      if (filled < chunk.length) break;
+      const filled = fillBuffer(descriptor, chunk);
+      bytes += filled.length;
+      chunks.push(filled);
+      if (filled.length < chunk.length) break;
       size = CHUNK_BYTES;
     }
   } finally {
     if (typeof file !== "number") closeSync(descriptor);
   }
   return chunks.length === 1 ? (chunks[0] as Buffer) : Buffer.concat(chunks, bytes);
+}
+
+/** Reads until the buffer is full or the file ends. Returns the part that was filled. */
+export function fillBuffer(descriptor: number, buffer: Buffer): Buffer {
+  let [filled, read] = [0, 1];
+  while (read > 0 && filled < buffer.length) {
+    read = readSync(descriptor, buffer, { offset: filled });
+    filled += read;
+  }
+  return buffer.subarray(0, filled);
 }
 
 /** Stats a path. Returns null on any error, because callers try arbitrary words as paths. */
@@ -129,6 +135,22 @@ export function isAbsent(path: string): boolean {
   } catch (error) {
     return ["ENOENT", "ENAMETOOLONG"].includes((error as NodeJS.ErrnoException).code ?? "");
   }
+}
+
+/** `mode` is a constant such as `R_OK`. */
+export function hasAccess(path: string, mode: number): boolean {
+  try {
+    accessSync(path, mode);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** The folder and every folder above it, nearest first. */
+export function foldersUpFrom(folder: string): string[] {
+  const path = resolve(folder);
+  return path === dirname(path) ? [path] : [path, ...foldersUpFrom(dirname(path))];
 }
 
 export function isFile(path: string): boolean {

@@ -1,9 +1,10 @@
 /** Decides pairs of files in two folders that need no report: equal files, and dangling links. */
 
-import { closeSync, openSync, readSync } from "node:fs";
+import { closeSync, openSync } from "node:fs";
 import { LIMITS } from "../../../base/limits.ts";
 import type { PlainResult } from "../../../exam/folders/folder_verdict.ts";
 import { describeKind } from "../../../files/compare/folder_dump.ts";
+import { fillBuffer } from "../../system/files.ts";
 
 type TwoPaths = readonly [expected: string, actual: string];
 
@@ -20,8 +21,8 @@ export function areEqualFiles(paths: TwoPaths, accepts: (head: Uint8Array) => bo
   try {
     for (const path of paths) descriptors.push(openSync(path, "r"));
     for (let size = 0; size <= LIMITS.file_bytes; ) {
-      const expected = readChunk(descriptors[0] as number, CHUNKS[0]);
-      const actual = readChunk(descriptors[1] as number, CHUNKS[1]);
+      const expected = fillBuffer(descriptors[0] as number, CHUNKS[0]);
+      const actual = fillBuffer(descriptors[1] as number, CHUNKS[1]);
       if (!expected.equals(actual) || (size === 0 && !accepts(expected))) return false;
       size += expected.length;
       if (expected.length < CHUNK_BYTES) return size > 0 && size <= LIMITS.file_bytes;
@@ -33,15 +34,6 @@ export function areEqualFiles(paths: TwoPaths, accepts: (head: Uint8Array) => bo
   } finally {
     for (const descriptor of descriptors) closeSync(descriptor);
   }
-}
-
-function readChunk(descriptor: number, chunk: Buffer): Buffer {
-  let [filled, read] = [0, 1];
-  while (read > 0 && filled < chunk.length) {
-    read = readSync(descriptor, chunk, filled, chunk.length - filled, null);
-    filled += read;
-  }
-  return chunk.subarray(0, filled);
 }
 
 /**

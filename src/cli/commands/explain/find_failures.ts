@@ -2,7 +2,7 @@ import { LIMITS } from "../../../base/limits.ts";
 import type { Case, Compared, Exam } from "../../../exam/exam.ts";
 import { lacks } from "../../../exam/executions/capabilities.ts";
 import { describeChoice, loadAutoSuite } from "../../../exam/plan/auto_suite.ts";
-import { type CasePlan, EVERY_OUTPUT, takesParameters } from "../../../exam/plan/plan_suite.ts";
+import { EVERY_OUTPUT, HASH_AND_DUMP, takesParameters } from "../../../exam/plan/plan_suite.ts";
 import { casesOf } from "../../../exam/plan/suite_case.ts";
 import { requestSuite } from "../../../exam/plan/suite_request.ts";
 import { classifyLargeRun, type SuiteTally } from "../../../exam/verdict/decide_suite.ts";
@@ -26,8 +26,6 @@ import type { ExplainInput } from "./explain_input.ts";
 
 /** Heavier random scenarios are skipped: small ones reveal protocol bugs as well, and faster. */
 const MAX_WEIGHT = 50_000;
-
-const FINAL_STATE: CasePlan = { outputs: ["hash", "dump"] };
 
 export interface ExaminedProgram extends Pick<Exam, "auto">, Pick<Compared, "large_run"> {
   /** The checkers to use from now on, which may be local ones despite --endpoint. */
@@ -83,7 +81,7 @@ export async function findFailures(input: ExplainInput): Promise<ExaminedProgram
     const cases = missing ? [] : [{ name: nameScenario(userScenario), scenario: userScenario }];
     // A long run's digests take quadratic time, and shorter failures already show the first step.
     const skipsDigests = userScenario.steps > LIMITS.kept_lines && !hasPassed();
-    const plan = skipsDigests ? FINAL_STATE : EVERY_OUTPUT;
+    const plan = skipsDigests ? HASH_AND_DUMP : EVERY_OUTPUT;
     const [added] = await run(new Map(cases.map((testCase) => [testCase, plan])));
     if (missing)
       log("scenario", `skipping your scenario: the program doesn't support --${missing}`);

@@ -1,5 +1,5 @@
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
-import { isFile, readTextFile } from "../../system/files.ts";
+import { foldersUpFrom, isFile, readTextFile } from "../../system/files.ts";
 
 /** Finds the files that make a folder part of a project, such as Cargo.toml. */
 
@@ -8,12 +8,6 @@ export interface ProjectFile {
   readonly folder: string;
   /** The content without comments. Empty if the file doesn't exist yet. */
   readonly text: string;
-}
-
-/** The folder and every folder above it, nearest first. */
-export function foldersUpFrom(folder: string): string[] {
-  const path = resolve(folder);
-  return path === dirname(path) ? [path] : [path, ...foldersUpFrom(dirname(path))];
 }
 
 export function readProjectFile(folder: string, name: string): ProjectFile {

@@ -1,9 +1,8 @@
 import { readFileSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
-import { isFile, isFolder } from "../../system/files.ts";
+import { foldersUpFrom, isFile, isFolder } from "../../system/files.ts";
 import {
   findProjectFiles,
-  foldersUpFrom,
   newProjectFolder,
   pathLiteral,
   readProjectFile,

@@ -1,3 +1,4 @@
+import { indented } from "../../../report/text_parts/labelled.ts";
 import { UsageError } from "../../arguments/usage.ts";
 import type { ArrayType, DataType, EnumType, ProgramStruct, StructType } from "./data_type.ts";
 import { hasOnlyPointers, type Part, partsOf } from "./struct_parts.ts";
@@ -234,8 +235,4 @@ function field(id: string, keys: Keys): string {
     /^[\w-]+$/.test(`${value}`) ? value : JSON.stringify(value);
   const pairs = Object.entries({ id, ...keys }).map(([key, value]) => `${key}: ${quoted(value)}`);
   return `- {${pairs.join(", ")}}`;
-}
-
-function indented(lines: readonly string[]): string[] {
-  return lines.map((line) => `  ${line}`);
 }

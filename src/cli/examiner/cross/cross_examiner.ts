@@ -9,7 +9,12 @@ import {
 } from "../../../exam/executions/capabilities.ts";
 import type { CaseOutputs } from "../../../exam/executions/outputs.ts";
 import type { NamedCase } from "../../../exam/plan/case_names.ts";
-import { type CasePlan, EVERY_OUTPUT, type SuitePlan } from "../../../exam/plan/plan_suite.ts";
+import {
+  type CasePlan,
+  EVERY_OUTPUT,
+  HASH_AND_DUMP,
+  type SuitePlan,
+} from "../../../exam/plan/plan_suite.ts";
 import { decideCase } from "../../../exam/verdict/decide_case.ts";
 import type { SuiteTally } from "../../../exam/verdict/decide_suite.ts";
 import {
@@ -47,8 +52,6 @@ interface CollectedRow {
   readonly runs: readonly Collected[];
   readonly seconds: number;
 }
-
-const WITH_DUMP: CasePlan = { outputs: ["hash", "dump"] };
 
 /** Runs several programs on the cases of a lab, and groups them by their output. */
 export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase> {
@@ -137,7 +140,7 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
       let result = await this.group(testCase, collected);
       if (isInterrupted() && isCheckStopped(result)) return [];
       if (result.outcome === "failed" && plan.dumpsIfWrong)
-        result = afterSecondRun(result, await this.examine(testCase, WITH_DUMP));
+        result = afterSecondRun(result, await this.examine(testCase, HASH_AND_DUMP));
       onRow?.([result]);
       isStopped ||= shouldStopAfter?.([result]) === true;
       advance();
@@ -199,7 +202,7 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
       this.programs.filter((other) => other.name === wanted),
     );
     const runs = await inParallel(pair, 1, ({ program }) =>
-      this.lab.collect(program, testCase, WITH_DUMP),
+      this.lab.collect(program, testCase, HASH_AND_DUMP),
     );
     return (await this.group(testCase, { runs, seconds: 0 }, pair)).cross?.differences[0] ?? null;
   }

@@ -11,7 +11,7 @@ import type { CaseOutputs } from "../../../exam/executions/outputs.ts";
 import { givenOutput } from "../../../exam/executions/outputs.ts";
 import { type AutoSuite, describeChoice, loadProbes } from "../../../exam/plan/auto_suite.ts";
 import type { HashedScenario } from "../../../exam/plan/hash_without.ts";
-import type { CasePlan } from "../../../exam/plan/plan_suite.ts";
+import { type CasePlan, HASH_AND_DUMP } from "../../../exam/plan/plan_suite.ts";
 import { commandForVerdict, joinedNotes } from "../../../exam/verdict/decide_case.ts";
 import { decideSuite } from "../../../exam/verdict/decide_suite.ts";
 import { findIgnoredFlags, findIgnoredRequirements } from "../../../exam/verdict/ignored_flags.ts";
@@ -81,7 +81,7 @@ export async function simulatedCrossLab(
       const hashProbe = {
         prepare: () => true,
         async hash(scenario: Scenario) {
-          const { outputs } = await collect(program, { name: "", scenario }, FINAL_STATE);
+          const { outputs } = await collect(program, { name: "", scenario }, HASH_AND_DUMP);
           return stateHashOf(outputs);
         },
       };
@@ -171,8 +171,6 @@ export async function simulatedCrossLab(
     },
   };
 }
-
-const FINAL_STATE: CasePlan = { outputs: ["hash", "dump"] };
 
 function stateHashOf(outputs: CaseOutputs): string | null {
   return (givenOutput(outputs, "hash") ?? givenOutput(outputs, "dump"))?.sha256 ?? null;

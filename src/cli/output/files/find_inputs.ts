@@ -1,4 +1,4 @@
-import { accessSync, constants } from "node:fs";
+import { constants } from "node:fs";
 import { join } from "node:path";
 import { walkFolder } from "../../../build/walk_folder.ts";
 import { COMPARE_OPTIONS } from "../../../files/diff/compare_options.ts";
@@ -6,7 +6,7 @@ import { suiteById } from "../../../labs/parts/suite.ts";
 import { REGISTRY } from "../../../labs/registry.ts";
 import { endOfOptions, findLabFolders, optionValues } from "../../lab_folder/lab_option.ts";
 import { withCommandSecrets } from "../../program/command_secrets.ts";
-import { isFolder } from "../../system/files.ts";
+import { hasAccess, isFolder } from "../../system/files.ts";
 import { fileIdentity } from "./file_identity.ts";
 import { findPathsIn, findProgramPaths } from "./program_files.ts";
 import { isOldReport } from "./recognise_report.ts";
@@ -61,18 +61,10 @@ export function withoutNames(words: readonly string[]): string[] {
 /** The path itself, or every file in it if it is a folder. Skips folders that can't be listed. */
 export function listPossibleFiles(path: string): string[] {
   if (!isFolder(path)) return [path];
+  const canList = (folder: string) => hasAccess(folder, constants.R_OK);
   if (!canList(path)) return [];
   const entries = walkFolder(path, { enters: (folder) => canList(join(path, folder.path)) });
   return Array.from(entries, (entry) => join(path, entry.path));
-}
-
-function canList(folder: string): boolean {
-  try {
-    accessSync(folder, constants.R_OK);
-    return true;
-  } catch {
-    return false;
-  }
 }
 
 /** The values of `--suite`, except the lab's own suites, which win over files of the same name. */

@@ -1,5 +1,6 @@
-import { readdirSync, type Stats, statSync } from "node:fs";
+import { readdirSync, type Stats } from "node:fs";
 import { setTimeout } from "node:timers/promises";
+import { statsOf } from "../../system/files.ts";
 import type { StartedProgram } from "./launcher.ts";
 import { type ListedProcess, processGroups } from "./process_groups.ts";
 import { TICK_MILLISECONDS, type TimeLimit } from "./time_limit.ts";
@@ -125,10 +126,6 @@ function listFolder(path: string): string[] | null {
 
 /** Returns an empty list if the path isn't a pipe, or its process has closed it. */
 function pipeAt(path: string): Stats[] {
-  try {
-    const stats = statSync(path);
-    return stats.isFIFO() ? [stats] : [];
-  } catch {
-    return [];
-  }
+  const stats = statsOf(path);
+  return stats?.isFIFO() ? [stats] : [];
 }
