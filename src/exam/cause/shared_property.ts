@@ -37,7 +37,7 @@ export function findSharedProperty(
   lab: Lab,
   examined: readonly ExaminedScenario[],
 ): Pick<Exam, "shared_property"> {
-  const failing = examined.filter((testCase) => !hasPassed(testCase));
+  const failing = examined.filter(({ result }) => result.outcome !== "passed");
   if (failing.length < MIN_VALUES) return {};
   const hasWrongDump = failing.some(({ result }) => showsWrongDump(result));
   const [sharedProperty] = [...largeNumbers(lab), ...(hasWrongDump ? [] : [DUMP_LENGTH])]
@@ -84,7 +84,3 @@ const DUMP_LENGTH: Property = {
     return size % PADDED.block >= PADDED.from ? String(size) : null;
   },
 };
-
-function hasPassed({ result: { outcome } }: ExaminedScenario): boolean {
-  return outcome === "passed";
-}

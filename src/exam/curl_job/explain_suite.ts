@@ -42,9 +42,8 @@ import {
 } from "./posted_executions.ts";
 import {
   byLength,
-  decidingDump,
   decidingDumpSize,
-  hashRequest,
+  requestDump,
   type ScenarioResult,
 } from "./scenario_outputs.ts";
 import type { SimulatedContext } from "./suite_exam.ts";
@@ -100,7 +99,7 @@ export async function explainSuite(
   const cause = diagnosis?.findings.find(isReproducing);
   if (diagnoses && cause === undefined && (await hasOneWrongKind(leadingFailure, context)))
     wrong.push(...dumped.filter(({ result }) => hasWrongPublishedHash(result)));
-  for (const caseResult of wrong) requestDump(caseResult, context);
+  for (const caseResult of wrong) requestDump(context.posted, caseResult);
   const broken = mayBeExcused ? findBrokenDump(lab, failed, context) : undefined;
   if (diagnoses && isDigestsFailure(leadingFailure.result)) {
     const { addFirstWrongStep } = await import("./posted_divergence.ts");
@@ -138,7 +137,7 @@ async function hasOneWrongKind(
   context: SimulatedContext,
 ): Promise<boolean> {
   const { scenario, result } = caseResult;
-  const actual = hasWrongPublishedHash(result) ? requestDump(caseResult, context) : null;
+  const actual = hasWrongPublishedHash(result) ? requestDump(context.posted, caseResult) : null;
   if (actual === null) return false;
   const { dump } = await context.expectedOf(scenario);
   return differencesByKind(scenario.lab, dump, actual)?.length === 1;
@@ -173,7 +172,7 @@ function findBrokenDump(
       total += size;
       return true;
     })
-    .map((caseResult) => ({ caseResult, dump: requestDump(caseResult, context) }));
+    .map((caseResult) => ({ caseResult, dump: requestDump(context.posted, caseResult) }));
   if (context.posted.isPending) return undefined;
   const violatesCourse = ({ invariant }: Violation) =>
     !courseMarkOfInvariant(lab, invariant).course_may_break;
@@ -204,10 +203,6 @@ function createProgramDriver(
   };
 }
 
-function requestDump(caseResult: ScenarioResult, { posted }: SimulatedContext): Uint8Array | null {
-  return caseResult.shownBy === "dump" ? decidingDump(posted, caseResult) : null;
-}
-
 /** Replaces a case's hash-only report with one that identifies the first wrong field. */
 async function locateWrongField(
   caseResult: ScenarioResult,
@@ -217,7 +212,7 @@ async function locateWrongField(
 ): Promise<void> {
   const { scenario, result } = caseResult;
   const actual =
-    requestDump(caseResult, context) ??
+    requestDump(context.posted, caseResult) ??
     (until === "bugs" ? result.report?.actual.sha256 : undefined);
   if (actual === undefined) return;
   const expected = await context.expectedOf(scenario);
@@ -247,7 +242,7 @@ function checkDeterminism(
   const suspect = pickMemorySuspect(unconfirmed);
   if (!suspect?.shownBy) return {};
   const requests = {
-    hash: hashRequest(suspect),
+    hash: requestFor(suspect, "hash", ""),
     dump: dumpRequest(posted, suspect),
     digests: requestFor(suspect, "digests"),
   };

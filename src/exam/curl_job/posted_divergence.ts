@@ -25,7 +25,7 @@ import {
   toExecution,
 } from "./posted_executions.ts";
 import type { ExecutionRequest, PostedSuite } from "./posted_suite.ts";
-import { decidingDump, type ScenarioCase, type ScenarioResult } from "./scenario_outputs.ts";
+import { requestDump, type ScenarioCase, type ScenarioResult } from "./scenario_outputs.ts";
 import type { SimulatedContext } from "./suite_exam.ts";
 
 export async function findDivergence(
@@ -45,7 +45,7 @@ export async function findDivergence(
     async requestOutputs() {
       await addFirstWrongStep(caseResult, caseResult.result, context);
       // Request each searched case's final dump, since the log may show any of them.
-      if (caseResult.shownBy === "dump") decidingDump(posted, caseResult);
+      requestDump(posted, caseResult);
     },
   }));
   const finder = new DivergenceFinder(

@@ -65,18 +65,15 @@ export function byLength(
   );
 }
 
-export function hashRequest(testCase: ScenarioCase): ExecutionRequest {
-  return requestFor(testCase, "hash", "");
-}
-
 function decidingRequest(posted: PostedSuite, testCase: ScenarioCase): ExecutionRequest {
   const request = dumpRequest(posted, testCase);
   const perturbed = { ...request, name: executionName(testCase.index, "perturbed") };
   return posted.has(perturbed) ? perturbed : request;
 }
 
-export function decidingDump(posted: PostedSuite, testCase: ScenarioCase): Uint8Array | null {
-  return posted.requestBytes(decidingRequest(posted, testCase));
+/** Requests the dump that shows a case's failure; null if another output shows it. */
+export function requestDump(posted: PostedSuite, failure: ScenarioResult): Uint8Array | null {
+  return failure.shownBy === "dump" ? posted.requestBytes(decidingRequest(posted, failure)) : null;
 }
 
 /**

@@ -1,3 +1,4 @@
+import type { Exam } from "../exam.ts";
 import { type CaseOutputs, hasState, isDeclined, OUTPUT_NAMES } from "./outputs.ts";
 
 /**
@@ -28,10 +29,7 @@ export const NO_SETTINGS: FlagSettings = { required: [], without: [] };
 export function buildSettingsFields({
   required = [],
   without,
-}: Partial<FlagSettings> & Pick<FlagSettings, "without">): {
-  required?: string[];
-  without?: string[];
-} {
+}: Partial<FlagSettings> & Pick<FlagSettings, "without">): Pick<Exam, "required" | "without"> {
   const toFlags = (names: readonly string[]) => names.map((name) => `--${name}`);
   return {
     ...(required.length > 0 && { required: toFlags(required) }),

@@ -114,10 +114,7 @@ function firstWrongDocument({
   const { lab, listed } = scenario;
   const name = listed === null ? "The smallest failing scenario" : `Scenario ${listed.id}`;
   return {
-    scenario: listed?.id ?? null,
-    parameters: { ...scenario.parameters },
-    query: Object.fromEntries(scenario.query),
-    command: scenario.command,
+    ...requestedScenario(scenario),
     step,
     sentence:
       step === null

@@ -19,10 +19,7 @@ export function renderResponseMarkdown(
 
 /** Puts the text in a code fence, so that a program's output is never read as markup. */
 export function renderExplainMarkdown({ title, text }: { title: string; text: string }): string {
-  const heading = `## ${escaped(visible(title))}\n`;
+  const escaped = visible(title).replace(/[\\`*_{}[\]<>#|~]/g, "\\$&");
+  const heading = `## ${escaped}\n`;
   return text === "" ? heading : `${heading}\n${fenced(text.trimEnd(), "")}\n`;
-}
-
-function escaped(text: string): string {
-  return text.replace(/[\\`*_{}[\]<>#|~]/g, "\\$&");
 }

@@ -39,6 +39,7 @@ import type { Lab, Scenario } from "../../labs/lab.ts";
 import { mutationsOf } from "../../labs/mutations/index.ts";
 import type { CourseMarks } from "../../labs/parts/course.ts";
 import { type StepSummary, summariseStep } from "../../labs/trace/step_summary.ts";
+import type { ExplainResponse } from "../explain_schema.ts";
 
 export interface RunRequest {
   /** Whether to get the hashes of the dump and of the digests, or all digests. */
@@ -336,14 +337,7 @@ async function chooseNextRequest(
 }
 
 /** A rule of the simulation that the correct run uses in a step. */
-interface ActiveRule {
-  /** The function or constant, by its name in the specification if it has one. */
-  readonly where: string;
-  /** For example `zab.md, "Node state"`; null if the specification doesn't have the rule. */
-  readonly section: string | null;
-  /** Whether the rule wasn't used in the previous step. */
-  readonly is_new: boolean;
-}
+type ActiveRule = NonNullable<ExplainResponse["first_wrong"]>["rules"][number];
 
 /**
  * The rules that the correct run uses in a step. New rules come first, then rules from the lab's

@@ -9,7 +9,7 @@ import { dumpFileIn, withDumpHashed } from "../../report/text_parts/runnable_com
 import { visible } from "../../report/text_parts/visible.ts";
 import { remarkBlocks } from "../answer/advice/advice.ts";
 import { caseSummary } from "../answer/case_summary.ts";
-import { adviceLines, buildCaseCommand } from "../answer/programs_exam.ts";
+import { adviceLines, buildCaseCommand, type Programs } from "../answer/programs_exam.ts";
 import { isDigestsFailure } from "../case_facts.ts";
 import type { Case, Exam } from "../exam.ts";
 import { decideExamStatus, listExamFailures } from "../verdict/exam_status.ts";
@@ -18,11 +18,6 @@ import { stderrLines } from "./case_lines.ts";
 import { failedLine, failureLines } from "./exam_text.ts";
 
 type RandomExam = NonNullable<Exam["random"]>;
-
-interface ExaminedProgram {
-  readonly name: string;
-  readonly exam: Exam;
-}
 
 interface KeepStatus {
   /** Maps flags to the names of the cases that --keep saved. */
@@ -36,11 +31,11 @@ interface KeepStatus {
  * the totals.
  */
 export function renderRandomText(
-  programs: readonly ExaminedProgram[],
+  programs: Programs,
   { savedCases, isKeepUseful }: KeepStatus,
   paint = UNPAINTED,
 ): string {
-  const prefixOf = programs.length > 1 ? ({ name }: ExaminedProgram) => `${name}: ` : () => "";
+  const prefixOf = programs.length > 1 ? ({ name }: Programs[number]) => `${name}: ` : () => "";
   // A terminal repeats only the first failure.
   const failures = programs
     .flatMap((program) => failureParagraphs(program.exam, prefixOf(program), savedCases, paint))
@@ -102,7 +97,7 @@ function failureParagraphs(
 }
 
 /** Scripts read the last line, so it must cover every program. */
-function describePassedPrograms(programs: readonly ExaminedProgram[]): string {
+function describePassedPrograms(programs: Programs): string {
   const passed = programs.filter(({ exam }) => decideExamStatus(exam) === "passed");
   return `${passed.length} of ${programs.length} programs passed`;
 }

@@ -108,6 +108,8 @@ function describeRandomSuite(exam: Exam): string | null {
 /** Builds the exam's notes, and the lines that say what a pass did and didn't cover. */
 export function remarkBlocks(exam: Exam): Block[] {
   const compared = describeCompared(exam);
+  const { without } = exam;
+  const leftOut = block("left out", prose(without && `${joinList(without)}, as you asked`));
   const inAnswer = [
     ...(exam.cross?.differing_runs?.map(describeDifferingRuns) ?? []),
     ...describeIgnoringPorts(exam),
@@ -123,7 +125,7 @@ export function remarkBlocks(exam: Exam): Block[] {
     block("suite", describeRandomSuite(exam)),
     block("ran", prose(decideExamStatus(exam) === "passed" ? describeAutoParts(exam) : null)),
     // Skipped outputs only weaken a pass, so a failing exam shows them only with --details.
-    { ...leftOutBlock(exam), isDetail: exam.totals.failed > 0 },
+    { ...leftOut, isDetail: exam.totals.failed > 0 },
     block(
       "compared",
       compared ? prose(compared, ...describeInvariantCoverage(exam), suggestDigests(exam)) : [],
@@ -140,10 +142,6 @@ function suggestDigests({ compared, is_curl_job }: Exam): string | null {
 /** A custom lab's notes aren't marked as prose, because some of them end with a command. */
 export function markNotes({ folder }: Exam, notes: readonly string[]): readonly BlockLine[] {
   return folder === undefined ? prose(...notes) : notes;
-}
-
-function leftOutBlock({ without }: Pick<Exam, "without">): Block {
-  return block("left out", prose(without && `${joinList(without)}, as you asked`));
 }
 
 const AUTO_PARTS: Readonly<Record<AutoPart, readonly [singular: string, plural?: string]>> = {

@@ -8,7 +8,7 @@ import {
   spellingsOfName,
 } from "../../plan/case_names.ts";
 import type { Standing } from "../standing.ts";
-import { asLiteral, asText, quoteName, splitEntryLine } from "./entry_line.ts";
+import { asLiteral, asText, splitEntryLine } from "./entry_line.ts";
 
 /**
  * The syntax of a known-failing list: one `GLOB [FIELD]` per line, with `#` comments.
@@ -141,16 +141,7 @@ export function indexEntries(
   };
 }
 
-/** Writes an entry for exactly one case. A null `program` or `field` is omitted. */
-export function formatKnownEntry(
-  program: string | null,
-  name: string,
-  field: string | null,
-  comment: string,
-): string {
-  return formatGlobEntry(program, quoteName(name), field, comment);
-}
-
+/** Writes an entry. A null `program` or `field` is omitted. */
 export function formatGlobEntry(
   program: string | null,
   glob: string,

@@ -1,11 +1,11 @@
 import type { Case } from "../../exam.ts";
 import { type NamedCase, nameMatcher, shortName } from "../../plan/case_names.ts";
 import { findCrossStandings, isCrashField, type Standing, standingOf } from "../standing.ts";
+import { quoteName } from "./entry_line.ts";
 import {
   chooseField,
   coversField,
   formatGlobEntry,
-  formatKnownEntry,
   indexEntries,
   type KnownEntry,
   type KnownLine,
@@ -262,7 +262,7 @@ export class KnownFailing {
     const short = shortName({ name });
     this.fullNames ??= new Set(this.suite.map((testCase) => testCase.name));
     const isShort = this.isCustomLab && !this.fullNames.has(short);
-    return formatKnownEntry(program, isShort ? short : name, field, comment);
+    return formatGlobEntry(program, quoteName(isShort ? short : name), field, comment);
   }
 
   private correctOnce(rows: readonly ResultRow[], others: readonly string[]): string {
