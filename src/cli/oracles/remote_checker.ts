@@ -10,6 +10,16 @@ import { asJson, DIAGNOSIS_PARAMETER, postTo, readEndpoint } from "./http_oracle
 
 const DIAGNOSIS_VALUES = { place: "0", bugs: "bugs", diagnosis: "1" } as const;
 
+/** Formats the options as query parameters. An option without an entry here doesn't compile. */
+function formatOptionsQuery(options: VerifyOptions): string {
+  const parameters: Record<keyof VerifyOptions, string> = {
+    until: `${DIAGNOSIS_PARAMETER}${DIAGNOSIS_VALUES[options.until]}`,
+    // An oracle sends a single response, so there is no early report.
+    onPlace: "",
+  };
+  return Object.values(parameters).join("");
+}
+
 /** Checks hashes and dumps at `endpoint`. Throws an OracleError if it gets no report. */
 export class RemoteChecker {
   private readonly endpoint: string;
@@ -23,9 +33,7 @@ export class RemoteChecker {
     actual: Uint8Array | string,
     options: VerifyOptions,
   ): Promise<Report> {
-    // An oracle sends a single response, so `onPlace` gets no early report.
-    const diagnosis = DIAGNOSIS_PARAMETER + DIAGNOSIS_VALUES[options.until];
-    const path = `verify?${formatScenarioQuery(scenario)}&fail=0${diagnosis}`;
+    const path = `verify?${formatScenarioQuery(scenario)}&fail=0${formatOptionsQuery(options)}`;
     const sent =
       typeof actual === "string"
         ? { path, body: JSON.stringify({ sha256: actual }), type: "application/json" }
