@@ -41,10 +41,11 @@ export function findPrintedHash(
 
   const above = index < 0 ? lines : lines.slice(0, index);
   const commands = above.filter((line) => runFlags.find(line) !== null);
-  // The user may add flags below a hash. After a prompt, they belong to the next run instead.
-  const [, below = "", more] = index === 0 ? lines : [];
-  const isAdded = !more && runFlags.find(below) !== null && !PROMPTED_COMMAND.test(below);
-  const command = isAdded ? below : (commands.at(-1) ?? null);
+  // The user may add flags after a hash. After a prompt, they belong to the next run instead.
+  const [first = "", added = first.replace(/^[0-9a-f]{64}\s*/i, ""), more] =
+    index === 0 ? lines : [];
+  const isAdded = !more && runFlags.find(added) !== null && !PROMPTED_COMMAND.test(added);
+  const command = isAdded ? added : (commands.at(-1) ?? null);
   if (commands.length > 1 && command !== above.at(-1)) return null;
   if (sha256 === ofTool) return { sha256, command };
   const isLabelled =

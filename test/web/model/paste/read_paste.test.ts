@@ -63,7 +63,8 @@ test.each([
   [FLAGS, FLAGS],
   [`go run . ${FLAGS}`, `go run . ${FLAGS}`],
   [`$ ${COMMAND}`, null],
-])("flags below a hash belong to it, unless they follow a prompt: %s", (below, command) => {
+])("flags after a hash belong to it, unless they follow a prompt: %s", (below, command) => {
+  expect(parse(`${HASH} ${below}`)).toEqual({ kind: "hash", sha256: HASH, command });
   expect(parse(`${HASH}\n${below}`)).toEqual({ kind: "hash", sha256: HASH, command });
 });
 
