@@ -1,9 +1,10 @@
-import type { Subject } from "../../../report/links/page_url.ts";
+import { defaultSubject, isSameRun, type Subject } from "../../../report/links/page_url.ts";
 import { jobKey, type Need } from "./jobs.ts";
 import type { Site } from "./site.ts";
 import {
   type DumpInSet,
   followsRun,
+  isStatedRun,
   type UserSubmission,
   type VerifyInputs,
 } from "./verify_inputs.ts";
@@ -28,6 +29,8 @@ interface DerivedSet {
 
 const LOST_SET =
   "This page no longer has the other files that came with this one. Drop them again.";
+const ONE_OF_SET =
+  "Your run applies only to this file. To see the others, choose the scenario in its name again.";
 
 /** Derives a set's results. `subject` is the session's run; null while that is unfinished. */
 export function deriveSet(
@@ -38,9 +41,17 @@ export function deriveSet(
 ): DerivedSet {
   const set = submission?.set;
   if (!set) return { submission, results: null, notice: submission?.setId ? LOST_SET : null };
-  if (!followsRun(set, run))
-    return { submission, results: set.recognised && { dumps: set.recognised, checkedAs: null } };
   const inOneRun = { ...submission, beside: null };
+  if (!followsRun(set, run)) {
+    const dumps = set.recognised ?? [];
+    const name = submission.content.kind === "file" && submission.content.file.name;
+    const open = dumps.find((dump) => dump.name === name || dump.events?.name === name);
+    const isOwnRun = open && isSameRun(subject, defaultSubject(open.lab, open.scenario));
+    // The results for each dump's own scenario could contradict the open file's verdict.
+    if (isStatedRun(run) && !isOwnRun)
+      return { submission: inOneRun, results: null, notice: ONE_OF_SET };
+    return { submission, results: { dumps, checkedAs: null } };
+  }
   if (subject === null) return { submission: inOneRun, results: null };
   const { result: results, isPending } = need({
     key: jobKey("set", set.id, subject),
