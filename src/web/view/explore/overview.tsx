@@ -54,7 +54,7 @@ export function Overview({
           viewBox={`0 0 ${totalWidth} ${height}`}
           style={{ width: toRem(totalWidth), height: toRem(height) }}
           role="img"
-          aria-label={`Timeline of ${steps} ${step_name}s, with a lane for each ${scope.row_name}, coloured by ${scope.state}. Click to select a ${step_name}.`}
+          aria-label={`Timeline of ${steps} ${step_name}s, with a lane for each ${scope.row_name}, coloured by ${scope.state}. Click to select any ${step_name}.`}
           onPointerUp={(event) => goTo(stepOf(event))}
         >
           <Axis {...{ steps, plot, height, x }} />
