@@ -169,7 +169,7 @@ export class DivergenceFinder {
       )
       .map((group) => ({ ...group, quoted: quoteOf(group.path) }))
       .map(({ quoted, stateOnly, ...group }, i) => ({
-        sentence: `${(group.isCertain ? group.confirmed : null) ?? group.sentence}${stateOnly ? "" : describeWhyQuoted(group.rule, quoted, group.support)}`,
+        sentence: `${(group.isCertain ? group.confirmed : null) ?? group.sentence}${stateOnly ? "" : describeWhyQuoted(group.rule, quoted)}`,
         section: group.section,
         rule: quoted,
         // The values come from the correct run, so they don't hold after an earlier divergence.

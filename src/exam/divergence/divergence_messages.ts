@@ -1,5 +1,4 @@
 import { joinList } from "../../base/text/lists.ts";
-import { plural } from "../../base/text/plural.ts";
 import { capitalise } from "../../base/text/sentences.ts";
 import type { EventRecord } from "../../diagnose/events/event_lines.ts";
 import type { SendInterval } from "../../diagnose/events/node_actions.ts";
@@ -207,13 +206,9 @@ function describeUnexpectedChange(
  * Explains why the quoted rule is a suspect although it doesn't mention the changed value. Returns
  * "" if it does mention it.
  */
-export function describeWhyQuoted(
-  { changed }: SuspectedRules,
-  quoted: QuotedRule | null,
-  scenarios: number,
-): string {
+export function describeWhyQuoted({ changed }: SuspectedRules, quoted: QuotedRule | null): string {
   if (!changed || !quoted || wordsIn(quoted.lines).has(changed)) return "";
-  return ` The quoted rule doesn't mention ${changed}, so check whether your code for it changes ${changed}. This rule is a suspect in ${plural(scenarios, "failing scenario")}.`;
+  return ` The quoted rule doesn't mention ${changed}, so check whether your code for it changes ${changed}.`;
 }
 
 function inputsOf(
