@@ -81,7 +81,7 @@ export async function shrink(
     best = made;
     return true;
   };
-  for (let before = null as readonly number[] | null; before !== best && left > 0; ) {
+  for (let before = null as readonly number[] | null; before !== best && left > 0;) {
     before = best;
     for (let size = Math.ceil(best.length / 2); size > 0; size = Math.floor(size / 2)) {
       for (let at = best.length - size; at >= 0; at--) {

@@ -178,7 +178,7 @@ const STEP = /^(?:\.?(\w+)|\["([^"]*)"\]|\[(\d+)\]|\[(\w+|"[^"]*")=([^\]]*)\])/;
 /** The value at a path such as `units[id=7].hp`, or null. */
 function valueAt(root: Json, path: string): Json | null {
   let value: Json | null = root;
-  for (let rest = path; rest !== "" && value !== null; ) {
+  for (let rest = path; rest !== "" && value !== null;) {
     const step = STEP.exec(rest);
     if (step === null) return null;
     rest = rest.slice(step[0].length);

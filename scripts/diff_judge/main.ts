@@ -34,7 +34,7 @@ const sum = (part: (run: (typeof runs)[number]) => number) =>
 const commandFor = ({ name }: { readonly name: string }, sample: number) =>
   `node scripts/diff_judge/main.ts --only ${name} --seed ${seed} --sample ${sample}`;
 
-for (let at = 0; at < count; ) {
+for (let at = 0; at < count;) {
   at = Math.min(at + SAMPLES_PER_ROUND, count);
   for (const run of runs) {
     const { subject, results, done } = run;

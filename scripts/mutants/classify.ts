@@ -255,7 +255,7 @@ function isUnseen(outcomes: ReadonlySet<Outcome>): boolean {
  */
 export function* randomScenarios(lab: Lab, seed: number): Generator<Scenario, never> {
   const draws = new Draws({ hi: 0, lo: seed });
-  for (let i = 0; ; ) {
+  for (let i = 0; ;) {
     const isDirected = i >= UNGROUPED_SCENARIOS && i % 2 === 0;
     const given = (isDirected ? lab.directed?.(draws) : null) ?? lab.random(draws);
     const scenario = lab.scenario(given);

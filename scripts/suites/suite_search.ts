@@ -146,7 +146,7 @@ class Search {
   ): Candidate {
     let current = candidate;
     let attempts = 0;
-    for (let hasShrunk = true; hasShrunk; ) {
+    for (let hasShrunk = true; hasShrunk;) {
       hasShrunk = false;
       for (const scenario of simplifyScenario(current.scenario)) {
         if (attempts++ === SHRINK_ATTEMPTS) return current;

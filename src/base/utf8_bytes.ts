@@ -21,7 +21,7 @@ export function sequenceBytes(bytes: Uint8Array, index: number): number {
 
 /** Whether the bytes are UTF-8. The last character may be cut off, as in a truncated file. */
 export function isUtf8Text(bytes: Uint8Array): boolean {
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const size = sequenceBytes(bytes, at);
     if (size === 0) return isCutCharacter(bytes.subarray(at));
     at += size;
@@ -65,7 +65,7 @@ const REPLACEMENT = [0xef, 0xbf, 0xbd] as const;
 export function replaceInvalidBytes(bytes: Uint8Array): Uint8Array {
   const result = new Uint8Array(REPLACEMENT.length * bytes.length);
   let length = 0;
-  for (let i = 0; i < bytes.length; ) {
+  for (let i = 0; i < bytes.length;) {
     const size = sequenceBytes(bytes, i);
     if (size === 0) {
       for (const byte of REPLACEMENT) result[length++] = byte;

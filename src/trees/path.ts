@@ -110,7 +110,7 @@ const STEP = new RegExp(
 /** Parses a path. Returns null if the text is empty or invalid. */
 export function readPath(text: string): Path | null {
   const steps: PathStep[] = [];
-  for (STEP.lastIndex = 0; STEP.lastIndex < text.length; ) {
+  for (STEP.lastIndex = 0; STEP.lastIndex < text.length;) {
     const groups = STEP.exec(text)?.groups;
     if (groups === undefined) return null;
     const { deep, name, quoted = "", repeat, index, key, odd = "", value } = groups;

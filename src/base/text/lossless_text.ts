@@ -22,7 +22,7 @@ export function losslessText(bytes: Uint8Array): string {
       (mark) => Array.from(utf8Bytes("‹"), marked).join("") + mark.slice(1),
     );
   let [text, from] = ["", 0];
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const size = sequenceBytes(bytes, at);
     if (size === 0) {
       text += read(from, at) + marked(bytes[at] as number);

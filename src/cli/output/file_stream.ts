@@ -18,7 +18,7 @@ class FileStream extends Writable {
 
   override _write(chunk: Buffer, _: BufferEncoding, done: (error?: Error) => void): void {
     try {
-      for (let at = 0; at < chunk.length; ) at += this.writeSome(chunk, at);
+      for (let at = 0; at < chunk.length;) at += this.writeSome(chunk, at);
     } catch (error) {
       done(error as Error);
       return;

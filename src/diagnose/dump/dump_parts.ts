@@ -33,7 +33,7 @@ export function findDumpParts(map: FieldMap, dump: Uint8Array): Parts {
   let node = -1;
   let spans = new Map<string, DumpSpan>();
   const members = new Map([[node, spans]]);
-  for (const cursor = map.cursor(dump); cursor.next(); ) {
+  for (const cursor = map.cursor(dump); cursor.next();) {
     const leaf = cursor.leaf as Leaf;
     if (leaf === firstOfNode) {
       spans = new Map();

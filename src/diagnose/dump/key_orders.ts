@@ -30,7 +30,7 @@ function sortedListsIn(map: FieldMap, dump: Uint8Array): DumpSpan[][] {
     map.leaves.find(({ repeats }) => repeats.at(-1) === list),
   );
   const lists: DumpSpan[][] = [];
-  for (const cursor = map.cursor(dump); cursor.next(); ) {
+  for (const cursor = map.cursor(dump); cursor.next();) {
     const leaf = cursor.leaf as Leaf;
     if (!sorted.has(leaf.repeats.at(-1) ?? "")) continue;
     const element = { start: cursor.offset, end: cursor.offset + cursor.size };

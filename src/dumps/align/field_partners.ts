@@ -170,7 +170,7 @@ function pairByChanges(
 
 /** The actual offset of the first expected byte in [from, until) that wasn't removed, or -1. */
 function actualOffsetOf(changes: readonly Change[], from: number, until: number): number {
-  for (let at = from; at < until; ) {
+  for (let at = from; at < until;) {
     const after = binarySearch(changes.length, (i) => (changes[i] as Change).expected_offset > at);
     const last = changes[after - 1];
     if (last === undefined) return at;

@@ -103,7 +103,7 @@ function orderOf(table: FieldTable, repeat: Repeat, region: Uint8Array): number[
   /** How many copies of each element were matched, by the first copy's index in `sorted`. */
   const matchCounts = new Map<number, number>();
   const order: number[] = [];
-  for (let at = 0; at < region.length; ) {
+  for (let at = 0; at < region.length;) {
     const rest = region.subarray(at);
     const low = binarySearch(sorted.length, (i) => {
       const candidate = slice(sorted[i] as number);
@@ -131,7 +131,7 @@ function siblingPairs(table: FieldTable): Siblings[] {
   const kinds = table.leaves.map(({ kind }) => kind);
   const groups = new Map<string, LeafRange[]>();
   for (const [leaf, kind] of kinds.entries()) {
-    for (let start = 0; start >= 0; ) {
+    for (let start = 0; start >= 0;) {
       const group = kind.slice(0, start);
       const dot = kind.indexOf(".", start);
       const name = dot < 0 ? kind : kind.slice(0, dot);

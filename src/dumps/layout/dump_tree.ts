@@ -111,7 +111,7 @@ export class DumpTree implements Tree {
   parts(node: number): number[] {
     const level = node % this.levels;
     const parts: number[] = [];
-    for (let field = this.firstField(node), until = this.fieldAfter(node); field < until; ) {
+    for (let field = this.firstField(node), until = this.fieldAfter(node); field < until;) {
       const isValue = level === 2 * (this.leaves[field] as Leaf).repeats.length;
       const part = field * this.levels + (isValue ? this.levels - 1 : level + 1);
       parts.push(part);

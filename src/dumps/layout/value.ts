@@ -108,9 +108,9 @@ const INVISIBLE = /[\p{Cc}\p{Cf}\p{Co}\p{Z}\p{Noncharacter_Code_Point}\uFFFD]/u;
  */
 export function utf8Text(bytes: Uint8Array): string {
   const chunks: string[] = [];
-  for (let i = 0; i < bytes.length; ) {
+  for (let i = 0; i < bytes.length;) {
     const parts: string[] = [];
-    for (const end = Math.min(bytes.length, i + HEX_CHUNK_BYTES); i < end; ) {
+    for (const end = Math.min(bytes.length, i + HEX_CHUNK_BYTES); i < end;) {
       const byte = bytes[i] as number;
       const size = byte < 0x80 ? 1 : Math.max(1, sequenceBytes(bytes, i));
       parts.push(size === 1 ? (ASCII[byte] as string) : showCharacter(bytes.subarray(i, i + size)));

@@ -62,7 +62,7 @@ export async function compareLong(
     const [expected, actual] = [entriesOf(files[0]), entriesOf(files[1])];
     const comparer = new BlockComparer(files, settings, command);
     // Blocks overlap by one entry, so that the line before a wrong line is available as context.
-    for (let shared: Block = [[], []]; ; ) {
+    for (let shared: Block = [[], []]; ;) {
       const expectedEntries = takeEntries(expected, BLOCK_ENTRIES, BLOCK_BYTES);
       const actualEntries = takeEntries(actual, expectedEntries.length || 1);
       if (expectedEntries.length + actualEntries.length === 0) break;

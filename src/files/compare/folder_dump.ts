@@ -42,7 +42,7 @@ export function* splitFolder(dump: Uint8Array): Work<FolderFiles | null> {
   const counter = new YieldCounter();
   const files = new Map<string, FolderFile>();
   let [previous, header] = ["", ""];
-  for (let at = 0; at < dump.length; ) {
+  for (let at = 0; at < dump.length;) {
     const end = dump.indexOf(LINE_FEED, at) + 1 || dump.length;
     // A path may have line breaks, so a header ends only at a size that fits.
     header += losslessText(dump.subarray(at, Math.min(end, at + MAX_HEADER_LENGTH)));

@@ -179,7 +179,7 @@ function nodesToMark(links: readonly Link[]): number[] {
   const ends = new Set(links.flatMap(({ src, dst }) => [src, dst]));
   if (ends.size <= 2) return [...ends].sort((a, b) => a - b);
   const nodes: number[] = [];
-  for (let rest = links; rest.length > 0; ) {
+  for (let rest = links; rest.length > 0;) {
     const counts = new Map<number, number>();
     for (const id of rest.flatMap(({ src, dst }) => [src, dst])) {
       counts.set(id, (counts.get(id) ?? 0) + 1);

@@ -55,7 +55,7 @@ export function describeElections(
     .sort(([a], [b]) => compareDottedNumbers(a, b))
     .map(([number, rivals]) => describer.electionOf(number, rivals));
   const episodes: Episode[] = [];
-  for (let i = 0; i < elections.length; ) {
+  for (let i = 0; i < elections.length;) {
     const { failure } = elections[i] as Election;
     let end = i + 1;
     while (failure !== null && elections[end]?.failure?.kind === failure.kind) end++;

@@ -102,7 +102,7 @@ export function* pairSubsequence(
   let skipsLeft = isAdded ? actual.length - expected.length : expected.length - actual.length;
   const pairing = pairByPosition(expected, actual, gap);
   pairing.partners.fill(-1, gap.from, gap.until);
-  for (let [i, j] = [gap.from, gap.start]; i < gap.until && j < gap.end; ) {
+  for (let [i, j] = [gap.from, gap.start]; i < gap.until && j < gap.end;) {
     if (trial && counter.shouldYieldAfter(UNITS_PER_TRIAL)) yield;
     const item = expected[i] as number;
     const isEqual = item === actual[j] && (!trial?.needsTrial(item) || (yield* trial.agree(i, j)));

@@ -33,7 +33,7 @@ function estimateBytesPerSlice(layout: LayoutFile, dump: Uint8Array): number {
   const walk = new DumpWalk(layout, dump).withValues();
   let end = 0;
   try {
-    for (let slices = 0; slices < SAMPLE_SLICES; ) {
+    for (let slices = 0; slices < SAMPLE_SLICES;) {
       const reached = walk.step();
       if (reached === "end") return 0;
       if (reached === "pause") slices++;

@@ -54,7 +54,7 @@ export function parseRunCommand(text: string, lab: LabFlags): ParsedCommand | nu
   const errors: string[] = [];
   let hasListedFlags = false;
   let hasStrayWord = false;
-  for (let i = 0; i < words.length; ) {
+  for (let i = 0; i < words.length;) {
     const word = words[i++] as string;
     if (OUTPUT_FLAGS.includes(word)) continue;
     if (!isFlag(word)) {

@@ -16,7 +16,7 @@ test("searching many lines at once masks the same parts as searching each line",
   const masked = new MaskedLines(bytes, mask);
   const listOf = ({ table, from, until }: MaskedParts) => table.subarray(from, until).join();
   const [together, alone]: [string[], string[]] = [[], []];
-  for (let start = 0; start < bytes.length; ) {
+  for (let start = 0; start < bytes.length;) {
     const end = bytes.indexOf(0x0a, start);
     together.push(listOf(masked.partsIn(start, end)));
     alone.push(listOf(mask.search(bytes, start, end)));

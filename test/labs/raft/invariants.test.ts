@@ -64,7 +64,7 @@ describe("under faults", () => {
           while (cluster.tick < ends) step();
           const state = new Int32Array(parameters.nodes * STATE_VALUES_PER_NODE);
           hasChanged(cluster, state);
-          for (let since = cluster.tick; ; ) {
+          for (let since = cluster.tick; ;) {
             if (cluster.tick > ends + PATIENCE) throw new Error("the cluster does not converge");
             if (isConverged(cluster) && cluster.tick - since > SETTLED_TICKS) break;
             step();

@@ -20,7 +20,7 @@ export function areEqualFiles(paths: TwoPaths, accepts: (head: Uint8Array) => bo
   const descriptors: number[] = [];
   try {
     for (const path of paths) descriptors.push(openSync(path, "r"));
-    for (let size = 0; size <= LIMITS.file_bytes; ) {
+    for (let size = 0; size <= LIMITS.file_bytes;) {
       const expected = fillBuffer(descriptors[0] as number, CHUNKS[0]);
       const actual = fillBuffer(descriptors[1] as number, CHUNKS[1]);
       if (!expected.equals(actual) || (size === 0 && !accepts(expected))) return false;

@@ -22,7 +22,7 @@ export async function shrink(
 ): Promise<Scenario> {
   let current = failovers ? await dropPeriods(failovers, failing, stillFails) : failing;
   let attempts = 0;
-  for (let hasShrunk = true; hasShrunk; ) {
+  for (let hasShrunk = true; hasShrunk;) {
     hasShrunk = false;
     for (const simpler of simplifyScenario(current)) {
       if (attempts++ === maxAttempts) return current;

@@ -85,7 +85,7 @@ function findWriters(
   if (pipes === null) return members;
   const channels = pipes.flatMap(pipeAt);
   const writers = new Map<number, ListedProcess>();
-  for (let known = -1; known < writers.size; ) {
+  for (let known = -1; known < writers.size;) {
     known = writers.size;
     for (const member of members) {
       if (writers.has(member.pid)) continue;

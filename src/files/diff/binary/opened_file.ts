@@ -28,7 +28,7 @@ export async function openFile(
   const packed = new Map<number, OpenedFile | DecodeError>();
   if (read === null) return { bytes, read, packed };
   const tree = treesOf(read.files)[0] as BinaryTree;
-  for (const nodes = [tree.root]; nodes.length > 0; ) {
+  for (const nodes = [tree.root]; nodes.length > 0;) {
     const node = nodes.pop() as number;
     for (const part of tree.parts(node)) nodes.push(part);
     const file = tree.packed(node);

@@ -93,7 +93,7 @@ function* valuesIn(
 /** The compared leaf fields in a range of siblings, nested ones included. */
 function* fieldsIn(fields: ParsedDump, [from, until]: FieldRange, around: readonly number[]) {
   const inside = [...around];
-  for (let at = from; at < until; ) {
+  for (let at = from; at < until;) {
     while (inside.length > around.length && fields.next(inside.at(-1) as number) <= at)
       inside.pop();
     const kind = fields.kind(at);

@@ -63,7 +63,7 @@ export function* keyedElementsIn(
   [from, until]: FieldRange,
 ): Generator<{ readonly at: number; readonly around: readonly number[]; readonly key: string }> {
   const around: number[] = [];
-  for (let at = from; at < until; ) {
+  for (let at = from; at < until;) {
     while (around.length > 0 && fields.next(around.at(-1) as number) <= at) around.pop();
     const { leaf, field, ignored } = fields.kind(at);
     const key = field?.key ?? null;

@@ -73,7 +73,7 @@ function matchSegments(
     last[hash] = at;
   }
   let [bytes, reached, isMoved] = [0, 0, false];
-  for (let at = 0; at < actual.length; ) {
+  for (let at = 0; at < actual.length;) {
     let [size, place] = [0, 0];
     let candidate = last[hashAt(actual, at)] as number;
     for (let tried = 0; candidate >= 0 && tried < MAX_TRIED; tried++) {

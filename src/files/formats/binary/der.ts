@@ -66,7 +66,7 @@ function readHead(input: Cursor): Head {
 
 function readLongTag(input: Cursor, start: number): number {
   let number = 0;
-  for (let byte = 0x80; byte & 0x80; ) {
+  for (let byte = 0x80; byte & 0x80;) {
     byte = input.byte();
     number = 128 * number + (byte & 0x7f);
     if (number === 0 || number > 2 ** 32) throw new DecodeError(start, "invalid tag number");
@@ -83,7 +83,7 @@ function isChunked({ type, isConstructed }: Head): boolean {
 
 function hasChunkedString(bytes: Uint8Array): boolean {
   try {
-    for (const input = new Cursor(bytes); !input.isAtEnd; ) {
+    for (const input = new Cursor(bytes); !input.isAtEnd;) {
       if (consumeEndMarker(input)) continue;
       const head = readHead(input);
       if (isChunked(head)) return true;

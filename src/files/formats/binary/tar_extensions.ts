@@ -155,7 +155,7 @@ const [EQUALS, LINE_FEED] = [0x3d, 0x0a];
  */
 function paxRecords(data: Uint8Array, start: number, scope: string): PaxRecord[] {
   const records: PaxRecord[] = [];
-  for (let at = 0; at < data.length; ) {
+  for (let at = 0; at < data.length;) {
     const head = String.fromCharCode(...data.subarray(at, at + 12));
     const [digits = ""] = /^[1-9]\d*(?= )/.exec(head) ?? [];
     const record = data.subarray(at, at + Number(digits));

@@ -72,7 +72,7 @@ export function readTarHeader(input: Cursor) {
   };
   const isSparse = magic === GNU && type === "S";
   if (!isSparse) unused(magic === GNU ? 369 : 500, BLOCK);
-  for (let isExtended = isSparse && block[IS_EXTENDED_AT]; isExtended; )
+  for (let isExtended = isSparse && block[IS_EXTENDED_AT]; isExtended;)
     isExtended = input.take(BLOCK)[BLOCK_IS_EXTENDED_AT];
   const sparseMap = input.bytes.subarray(isSparse ? start + 369 : input.at, input.at);
   return {

@@ -73,7 +73,7 @@ function* readByDirectory(
   const { start, end, count, shift, comment, commentEnd } = directory;
   const counter = new YieldCounter();
   const listed: HeaderOffsets[] = [];
-  for (const list = new Cursor(bytes, start, end); !list.isAtEnd; ) {
+  for (const list = new Cursor(bytes, start, end); !list.isAtEnd;) {
     const header = readZipHeader(list, CENTRAL);
     listed.push({ start: header.start, offset: header.offset });
     if (counter.shouldYieldAfter(UNITS_PER_ENTRY)) yield;

@@ -76,7 +76,7 @@ export function readZipHeader(input: Cursor, signature: number) {
 
 function extraFields(bytes: Uint8Array): ExtraField[] {
   const fields: ExtraField[] = [];
-  for (const input = new Cursor(bytes); !input.isAtEnd; ) {
+  for (const input = new Cursor(bytes); !input.isAtEnd;) {
     const rest = bytes.subarray(input.at);
     const [id, size] = rest.length < 4 ? [0, Infinity] : [input.uint(2, true), input.uint(2, true)];
     if (4 + size > rest.length) return [...fields, { id: -1, data: rest }];

@@ -12,7 +12,7 @@ export function collapseJson(value: Uint8Array, from = 0): Uint8Array {
   if (!isOpening(value[0])) return value;
   const line = new Uint8Array(Math.min(value.length, from + 2 * MAX_EXCERPT_BYTES));
   let [size, isString, isEscaped] = [0, false, false];
-  for (let at = 0; at < value.length && size < line.length; ) {
+  for (let at = 0; at < value.length && size < line.length;) {
     const start = at;
     const byte = value[at++] as number;
     if (isString || !isSpace(byte)) {

@@ -72,7 +72,7 @@ function endsWord(bytes: Uint8Array, at: number): boolean {
 /** Writes a string as UTF-8, with its escapes decoded. `from` and `until` exclude the quotes. */
 export function writeString(bytes: Uint8Array, from: number, until: number, into: ValueSink): void {
   let plain = from;
-  for (let at = from; at < until; ) {
+  for (let at = from; at < until;) {
     if (bytes[at] !== BACKSLASH) {
       at++;
       continue;

@@ -155,7 +155,7 @@ export class JsonScan {
 
   private *readTexts(from: number, allowed: AllowedScalars, counter: YieldCounter): Work<boolean> {
     const { bytes, textLines } = this;
-    for (let at = from; at < bytes.length; ) {
+    for (let at = from; at < bytes.length;) {
       // After reusing the other file's scan, the first document may already be open.
       const start = this.depth === 0 ? at : (this.open[0] as number);
       const texts = this.depth === 0 ? this.count : (this.open[1] as number) - 1;
@@ -187,7 +187,7 @@ export class JsonScan {
 
   /** Scans to the document's end or to byte `until`. Iterative, because nesting may be deep. */
   private run(bytes: Uint8Array, until: number): number {
-    for (let { at } = this; ; ) {
+    for (let { at } = this; ;) {
       this.at = at;
       if (at >= bytes.length) return INVALID_JSON;
       if (at >= until) return PAUSED;

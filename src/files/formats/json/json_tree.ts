@@ -204,7 +204,7 @@ export class JsonTree implements Tree {
       writeString(bytes, node + 1, end - 1, into);
     } else if (!writeDecimal(bytes, node, end, into)) {
       // A literal, or a value that is nested too deeply: write everything except whitespace.
-      for (let at = node; at < end; ) {
+      for (let at = node; at < end;) {
         const until = bytes[at] === QUOTE ? afterString(bytes, at) : at + 1;
         into.addBytes(bytes, at, until);
         at = afterSpace(bytes, until);

@@ -79,7 +79,7 @@ export class LayoutTree implements Tree {
     if (node < 0) return this.longLists.get(node) ?? this.elements(node);
     const { fields } = this;
     const parts: number[] = [];
-    for (let row = node + 1, end = fields.next(node); row < end; ) {
+    for (let row = node + 1, end = fields.next(node); row < end;) {
       const first = row;
       const { field, isList } = fields.kind(row);
       do row = fields.next(row);

@@ -131,7 +131,7 @@ export class LineMask {
 
   private *partsIn(line: Uint8Array): Generator<RegExpExecArray, undefined> {
     const text = byteString(line, 0, line.length);
-    for (let from = 0; ; ) {
+    for (let from = 0; ;) {
       // Another search may have changed `lastIndex` since the last yield.
       this.pattern.lastIndex = from;
       const match = this.pattern.exec(text);

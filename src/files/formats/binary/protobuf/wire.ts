@@ -51,7 +51,7 @@ export class Wire {
 
   /** Visits the records of a message, up to the first parse error. */
   each(from: number, until: number, visit: (record: WireRecord) => void): WireParseError | null {
-    for (let at = from; at < until; ) {
+    for (let at = from; at < until;) {
       const record = this.recordAt(at, until);
       if ("message" in record) return record;
       if ((record.tag & 7) === END_GROUP) return { offset: at, message: UNMATCHED_END_GROUP };
@@ -136,7 +136,7 @@ export class Wire {
       return { offset: start, message, isLimit: true } as const;
     }
     let last = this.endTags.get(start);
-    for (let at = from; last === undefined; ) {
+    for (let at = from; last === undefined;) {
       if (at === limit) return { offset: start, message: `group ${tag >>> 3} has no end tag` };
       const inner = this.recordAt(at, limit, depth + 1);
       if ("message" in inner) return { ...inner, offset: start };

@@ -22,7 +22,7 @@ export class NamedBytes {
 
   /** Yields the unmarked ranges. */
   *gaps(): Generator<readonly [start: number, end: number]> {
-    for (let end = 0; end < this.size; ) {
+    for (let end = 0; end < this.size;) {
       const start = this.next(end, this.size, false);
       end = this.next(start, this.size, true);
       if (start < end) yield [start, end];

@@ -299,7 +299,7 @@ export class ParsedDump {
 
   structuresAround(at: number): number[] {
     const around: number[] = [];
-    for (let i = 0; i < at; ) {
+    for (let i = 0; i < at;) {
       if (this.next(i) <= at) i = this.next(i);
       else around.push(i++);
     }

@@ -15,7 +15,7 @@ export function readBits(
   range.lowFirst = lowFirst;
   let plain = 0;
   let large = 0n;
-  for (let done = 0; done < count; ) {
+  for (let done = 0; done < count;) {
     if (range.bitsLeft === 0) {
       range.bits = dump[range.at++] as number;
       range.bitsLeft = 8;
