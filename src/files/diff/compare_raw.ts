@@ -12,7 +12,6 @@ import {
 import type { AlignmentInput } from "../../dumps/align/interpretation.ts";
 import { Comparator, type Comparison } from "../../dumps/compare/comparator.ts";
 import { lineAt, RawFields } from "../../dumps/compare/raw_fields.ts";
-import type { Diff } from "../../trees/difference.ts";
 import { alignedRangeEnd, type Change, equalEnds } from "../../trees/edit_script.ts";
 import { compareFormats } from "./compare_formats.ts";
 import type { CompareSettings, RawFindings, TwoFiles } from "./files_findings.ts";
@@ -94,7 +93,7 @@ export async function compareRaw(
     actual_offset: change.actual_offset - base,
   }));
   const aligning = alignRaw(
-    text ?? binary,
+    { text, binary },
     changes,
     { map: fields, expected: expectedBytes, actual: actualBytes },
     runContext,
@@ -170,23 +169,24 @@ const MAX_STEPS_WITH_FORMAT = LIMITS.align_steps / 64;
  * format found a reordering.
  */
 function* alignRaw(
-  parsed: { readonly diff: Diff } | null,
+  { text, binary }: Pick<RawFindings, "text" | "binary">,
   changes: readonly Change[] | undefined,
   { map, expected, actual }: Pick<AlignmentInput, "map" | "expected" | "actual">,
   runContext: RunContext | undefined,
 ): Work<Alignment | NoAlignment> {
-  const limits = alignmentLimits(runContext?.diagnosis_work);
-  if (parsed === null) {
+  const full = alignmentLimits(runContext?.diagnosis_work);
+  const limits =
+    text || binary ? { ...full, steps: Math.min(full.steps, MAX_STEPS_WITH_FORMAT) } : full;
+  if (text === null) {
     return yield* changes === undefined
       ? alignFields(map, expected, actual, limits)
       : alignByChanges(changes, map, expected, actual);
   }
   if (changes === undefined) {
     const isShort = Math.max(expected.length, actual.length) <= LIMITS.ordered_bytes;
-    const isOrder = parsed.diff.differences.some(({ order }) => order !== null);
+    const isOrder = text.diff.differences.some(({ order }) => order !== null);
     if (!isShort || isOrder) return { skipped: "too-different" };
-    const steps = Math.min(limits.steps, MAX_STEPS_WITH_FORMAT);
-    return yield* alignFields(map, expected, actual, { ...limits, steps });
+    return yield* alignFields(map, expected, actual, limits);
   }
   if (expected.length === 0) return { skipped: "too-different" };
   const hasShift = changes.some((change) => change.expected_size !== change.actual_size);

@@ -88,3 +88,12 @@ test.each<[string, unknown, unknown]>([
   expect(refusal).toBeInstanceOf(Problem);
   expect(refusal.items).toMatchObject([{ parameter }]);
 });
+
+test("a binary format's reordered fields don't prevent the search for byte edits", async () => {
+  const field = (name: string) => [0x61, name.charCodeAt(0), 0x6c, ...Buffer.from(name.repeat(12))];
+  const cbor = (...names: string[]) =>
+    Uint8Array.of(0xd9, 0xd9, 0xf7, 0xa0 + names.length, ...names.flatMap(field));
+  const { files, alignment } = await diff(cbor(..."abcdefghij"), cbor(..."bacdefghijk"));
+  expect(files?.format).toBe("cbor");
+  expect(alignment?.edits.map(({ kind }) => kind)).toContain("inserted");
+});
